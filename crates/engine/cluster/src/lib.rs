@@ -137,6 +137,8 @@ pub use kubelet::{Kubelet, ManifestFile};
 pub use launch::{
     CLUSTER_TOKEN, InitialCluster, Launch, LaunchSettings, check_url, default_data_dir,
 };
+#[doc(hidden)]
+pub use member::HealthCheck;
 pub use member::{
     ClusterMembership, Directory, Member, MemberSettings, Server, StateSnapshot, SyncCompletion,
     WalRecord,

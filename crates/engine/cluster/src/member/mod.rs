@@ -15,7 +15,7 @@ pub use directory::Directory;
 pub(super) use directory::conf_state_at;
 pub use faults::MemberSettings;
 pub use record::{SyncCompletion, WalRecord};
-pub use server::{ClusterMembership, Server, StateSnapshot};
+pub use server::{ClusterMembership, HealthCheck, Server, StateSnapshot};
 
 use super::address::Address;
 use super::client::OperationId;

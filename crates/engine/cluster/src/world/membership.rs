@@ -1,7 +1,7 @@
 //! Cluster membership queries, answered from the simulation's global view of all members.
 
 use super::World;
-use crate::member::{Member, Server, conf_state_at};
+use crate::member::{HealthCheck, Member, Server, conf_state_at};
 use quorum_raft::{ConfState, Index, NodeId, Payload, Role};
 
 impl World {
@@ -96,6 +96,18 @@ impl World {
         let is_removed = |member: &&Member| member.was_removed() || !conf.is_member(member.id());
         let removed = self.members().filter(is_in_cluster).filter(is_removed);
         removed.map(Member::id).collect()
+    }
+
+    /// Returns the health check that `member` would make now for the removal of `removed`, or else for an addition.
+    /// Returns `None` if it is down.
+    #[doc(hidden)]
+    pub fn predict_health_check(
+        &self,
+        member: NodeId,
+        removed: Option<NodeId>,
+    ) -> Option<HealthCheck> {
+        let server = self.member(member)?.server()?;
+        Some(server.check_health_of(&self.active_peers(member), self.now(), removed))
     }
 
     /// Returns the members to display: all members except those that are both removed and down.

@@ -153,6 +153,14 @@ impl World {
     /// - Choose the next leader when it shuts down.
     /// - Shorten its first election timeout once enough peers are connected, so that a leader is elected sooner.
     pub(super) fn update_active_peers(&mut self, id: NodeId) {
+        let peers = self.active_peers(id);
+        if let Some(member) = self.members.get_mut(id) {
+            member.set_peers(peers);
+        }
+    }
+
+    /// Returns the running members that a member is connected to, each with the time at which it connected.
+    pub(super) fn active_peers(&self, id: NodeId) -> Vec<(NodeId, SimTime)> {
         let connected =
             |other: &&Member| self.connected(id, other.id()) && self.connected(other.id(), id);
         let since = |other: &Member| {
@@ -170,10 +178,7 @@ impl World {
             ))
         };
         let peers = self.members.iter().filter(connected).filter_map(since);
-        let peers = peers.collect();
-        if let Some(member) = self.members.get_mut(id) {
-            member.set_peers(peers);
-        }
+        peers.collect()
     }
 
     /// Resends a pending request. A write is delivered at most once across all attempts, so that it can't be applied

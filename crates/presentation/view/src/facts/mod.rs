@@ -18,4 +18,5 @@ pub(crate) mod receipts;
 pub(crate) mod recent_events;
 pub(crate) mod shown_key;
 pub(crate) mod sides;
+pub(crate) mod unhealthy_cluster;
 pub(crate) mod write_state;

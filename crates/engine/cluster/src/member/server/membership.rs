@@ -31,34 +31,75 @@ pub(in crate::member) const PEER_CHECK_INTERVAL_US: u64 = 50_000;
 /// first election timeout once enough peers are connected, and gives up after this many checks.
 pub(in crate::member) const MAX_PEER_CHECKS: u8 = 100;
 
-/// The number of voters in the cluster, and how many of them have a stable connection to this member.
-struct VoterHealth {
-    total: usize,
-    /// The number of healthy voters: this member, and the peers that have been connected to it for at least
-    /// [`HEALTH_INTERVAL_ELECTION_TIMEOUTS`] election timeouts.
-    healthy: usize,
+/// The part of etcd's `--strict-reconfig-check` that fails with [`ClientError::UnhealthyCluster`].
+#[doc(hidden)]
+#[derive(Clone, PartialEq, Eq, Debug)]
+#[non_exhaustive]
+pub struct HealthCheck {
+    /// The time that a peer must stay connected before it counts as healthy, in microseconds.
+    pub interval_us: u64,
+    /// The number of voters in the cluster.
+    pub voters: usize,
+    /// The number of healthy voters that the change needs. The checking member counts as healthy.
+    pub needed: usize,
+    /// The voters that are not healthy, each with the age of its connection in microseconds, or `None` if it is not connected.
+    pub unhealthy: Vec<(NodeId, Option<u64>)>,
+}
+
+impl HealthCheck {
+    /// Returns the number of healthy voters.
+    pub fn healthy(&self) -> usize {
+        self.voters - self.unhealthy.len()
+    }
+
+    /// Returns whether the change is allowed.
+    pub fn passes(&self) -> bool {
+        self.healthy() >= self.needed
+    }
 }
 
 impl Server {
-    /// Counts all voters and the healthy ones. This member is healthy, and so is a peer that has been connected for at
-    /// least [`HEALTH_INTERVAL_ELECTION_TIMEOUTS`] election timeouts.
-    fn count_healthy_voters(&self, now: SimTime) -> VoterHealth {
-        let needed_us = HEALTH_INTERVAL_ELECTION_TIMEOUTS * self.election_timeout_us();
-        let is_healthy = |id: NodeId| {
-            let mut peers = self.connected_peers.iter();
-            id == self.id
-                || peers.any(|(peer, since)| *peer == id && now.since(*since) >= needed_us)
-        };
-        let voters = self
-            .membership
-            .members()
-            .filter(|(_, info)| !info.is_learner);
-        let (mut total, mut healthy) = (0, 0);
-        for (id, _) in voters {
-            total += 1;
-            healthy += usize::from(is_healthy(id));
+    /// Checks the health of the voters for the removal of `removed`, or else for an addition. `peers` has the connected
+    /// peers, each with the time at which it connected.
+    pub(crate) fn check_health_of(
+        &self,
+        peers: &[(NodeId, SimTime)],
+        now: SimTime,
+        removed: Option<NodeId>,
+    ) -> HealthCheck {
+        let interval_us = HEALTH_INTERVAL_ELECTION_TIMEOUTS * self.election_timeout_us();
+        let (mut voters, mut unhealthy, mut removes_active_voter) = (0, Vec::new(), false);
+        for (id, info) in self.membership.members() {
+            if info.is_learner {
+                continue;
+            }
+            let connection = peers.iter().find(|(peer, _)| *peer == id);
+            let age_us = connection.map(|(_, since)| now.since(*since));
+            voters += 1;
+            removes_active_voter |= removed == Some(id) && (id == self.id || age_us.is_some());
+            if id != self.id && age_us < Some(interval_us) {
+                unhealthy.push((id, age_us));
+            }
         }
-        VoterHealth { total, healthy }
+        let needed = match removed {
+            None => voters,
+            Some(_) if removes_active_voter => 2 + (voters - 1) / 2,
+            // A learner or a disconnected member isn't part of the active quorum, so removing it is safe.
+            Some(_) => 0,
+        };
+        HealthCheck {
+            interval_us,
+            voters,
+            needed,
+            unhealthy,
+        }
+    }
+
+    /// Checks the health of the voters for the removal of `removed`, or else for an addition, with the connections that
+    /// this member had when the latest membership request arrived.
+    #[doc(hidden)]
+    pub fn check_health(&self, now: SimTime, removed: Option<NodeId>) -> HealthCheck {
+        self.check_health_of(&self.connected_peers, now, removed)
     }
 
     /// Handles a call that adds, removes, promotes or updates a member.
@@ -206,8 +247,8 @@ impl Server {
         let alone = total == 1 && started == 1;
         let enough = learner || alone || started > total.div_ceil(2);
         require(enough, ClientError::NotEnoughStarted)?;
-        let VoterHealth { total, healthy } = self.count_healthy_voters(now);
-        require(healthy == total, ClientError::UnhealthyCluster)
+        let health = self.check_health(now, None);
+        require(health.passes(), ClientError::UnhealthyCluster)
     }
 
     /// Checks that the remaining voters still have a quorum after `member` is removed (etcd's
@@ -222,14 +263,8 @@ impl Server {
         }
         let VoterCount { total, started } = self.membership.count_voters_except(Some(member));
         require(started > total / 2, ClientError::NotEnoughStarted)?;
-        let connected =
-            member == self.id || self.connected_peers.iter().any(|(id, _)| *id == member);
-        if !connected {
-            // A disconnected member isn't part of the active quorum, so removing it is safe.
-            return Ok(());
-        }
-        let VoterHealth { total, healthy } = self.count_healthy_voters(now);
-        require(healthy > 1 + (total - 1) / 2, ClientError::UnhealthyCluster)
+        let health = self.check_health(now, Some(member));
+        require(health.passes(), ClientError::UnhealthyCluster)
     }
 
     fn is_learner_ready(&self, learner: NodeId) -> bool {

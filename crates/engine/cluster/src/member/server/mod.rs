@@ -13,6 +13,7 @@ mod state;
 mod watches;
 
 pub use cluster_membership::ClusterMembership;
+pub use membership::HealthCheck;
 pub(super) use membership::{MAX_PEER_CHECKS, PEER_CHECK_INTERVAL_US};
 pub use state::StateSnapshot;
 pub(super) use state::restore_state;

@@ -4,6 +4,7 @@ use super::context::{Context, MAX_SCAN_EVENTS, as_action, new_reason, raft_envel
 use super::history::{CopyState, EntryCopy, EntryHistory, any_member_has, build_history};
 use super::vote::MessageFate;
 use super::{Explanation, OutcomeTone, Reason, Topic, leader, lease_read};
+use crate::facts::unhealthy_cluster::Rejection;
 use crate::facts::write_state::{WriteState, write_state};
 use crate::model::frame::TextSpan;
 use crate::model::members::leader_node;
@@ -97,7 +98,16 @@ pub(super) fn explain(ctx: &Context, id: OperationId) -> Explanation {
     let arrived =
         why.explain_unless_delivered(ctx, &events, |p| matches!(p, Packet::Request { .. }));
     why.add_event(ctx, held);
-    if let Some(stale) = stale {
+    if let Some((at, rejection)) = Rejection::of(ctx.session, operation) {
+        // All sentences describe the same check, so only the first links to it.
+        let mut at = Some(at);
+        why.chain
+            .extend(rejection.sentences().into_iter().map(|sentence| Reason {
+                sentence,
+                at: at.take(),
+                topic: None,
+            }));
+    } else if let Some(stale) = stale {
         why.chain.extend(stale.read_reasons);
         why.rule = stale.rule.and_then(|rule| ctx.rule_view(rule));
     } else if arrived {
@@ -418,7 +428,11 @@ impl Explanation {
         if let Some(key) = key {
             self.add_text(None, key, &[]);
         }
-        if self.rule.is_none() && !is_serializable(operation) {
+        // The health check is etcd's own, and no rule of Raft.
+        if self.rule.is_none()
+            && !is_serializable(operation)
+            && error != ClientError::UnhealthyCluster
+        {
             self.rule = ctx.rule_view(Rule::MajorityQuorum);
         }
     }
