@@ -32,7 +32,7 @@ impl Splitter {
     fn size_range(self) -> (i32, i32) {
         let (width, height) = window_size();
         match self {
-            Splitter::Dock => (84, (height - 400).max(120)),
+            Splitter::Dock => (84, (height - 240).max(120)),
             Splitter::Inspector => (280, (width - 480).max(344)),
         }
     }

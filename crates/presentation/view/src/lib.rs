@@ -41,6 +41,8 @@ pub use scenes::knowledge;
 pub use sharing::notes;
 pub use sharing::{embed, image_export};
 pub use text::{recovery, rules, wording};
+#[doc(hidden)]
+pub use workbench::membership_change;
 pub use workbench::{cluster_export, planner, search, topology, what_if, worker_tasks};
 
 /// The replication of one key, as the stage (cluster diagram) shows it: each member's value, the counts of votes and

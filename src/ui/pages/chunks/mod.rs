@@ -72,7 +72,8 @@ entry_points! { workbench {
     fn view_open_panel(page: &Page) -> Html { views::root::view_overlay_panel(page) }
     fn view_sequence(page: &Page) -> Html { tools::sequence::view(&page.tools.sequence, &page.player) }
     fn view_timeline(page: &Page) -> Html { tools::timeline::view(&page.tools.timeline, &page.player) }
-    fn view_explanation(page: &Page) -> Html { tools::inspector::view_page(&page.tools.inspector, ViewId::Why, &page.player) }
+    fn view_explanation(page: &Page) -> Html { tools::inspector::view_page(&page.tools.inspector, ViewId::Why, &page.player, Html::default()) }
+    fn view_remove_button(page: &Page, member: NodeId) -> Html { WorkbenchRoute::view_remove_button(page, member) }
     fn view_failure_scenarios(page: &Page) -> Html { tools::inspector::why::view_latest_write_chart(&page.tools.inspector.why) }
     fn view_milestones(page: &Page) -> Html { tools::inspector::why::view_milestones(&page.tools.inspector.why, &page.player.frame().names) }
     fn view_submissions(page: &Page) -> Html { SubmissionsRoute::view(page) }

@@ -1,7 +1,8 @@
 //! The workbench route: the full simulator, with the stage (cluster diagram), timeline and all tools.
 
 use super::{Route, RouteInfo, TargetRoute};
-use crate::ui::components::{PlaybackBar, close_button, icon_button, on_click, tab_button};
+use crate::raft::NodeId;
+use crate::ui::components::{PlaybackBar, button, close_button, icon_button, on_click, tab_button};
 use crate::ui::layout::{self, Section, Splitter, TopBar, view_splitter};
 use crate::ui::pages::views::cards::has_docked_card;
 use crate::ui::pages::views::logs::view_latest_checks;
@@ -11,13 +12,13 @@ use crate::ui::pages::views::stage_area::view_panel_button;
 use crate::ui::pages::views::stage_area::view_stage_area;
 use crate::ui::pages::{Page, chunks};
 use crate::ui::player::{
-    CardPlacement, Chunk, Navigation, PageArea, Policy, StageCorners, StepMode, ViewId,
+    CardPlacement, Chunk, Navigation, PageArea, Permission, Policy, StageCorners, StepMode, ViewId,
     WhyPlacement,
 };
 use crate::ui::router::{Parameter, RouteId};
 use crate::ui::scheduler::Slot;
 use crate::ui::storage::RunSlot;
-use crate::ui::tools::{inspector, log, settings, share, timeline, vitals};
+use crate::ui::tools::{console, inspector, log, settings, share, timeline, vitals};
 use crate::words::tr;
 use yew::prelude::*;
 
@@ -63,6 +64,16 @@ impl WorkbenchRoute {
                 </footer>
                 {view_overlays(page)}
             </>
+        }
+    }
+
+    /// Renders *Remove member*, for the card or the inspector page of `member`.
+    pub(in crate::ui::pages) fn view_remove_button(page: &Page, member: NodeId) -> Html {
+        let is_member = page.player.session.world().conf_state().is_member(member);
+        html! {
+            if is_member && page.player.permits(Permission::Write) {
+                {button("btn remove-member", tr!("membership.remove"), console::Message::RemoveMember(member))}
+            }
         }
     }
 }
@@ -125,7 +136,7 @@ impl Route for WorkbenchRoute {
     }
 }
 
-/// Renders the top bar with the panel toggles, *New cluster*, cluster health, help and sharing.
+/// Renders the top bar with the panel toggles, *New cluster*, *Add member*, cluster health, help and sharing.
 fn view_top_bar(page: &Page) -> Html {
     let layout = &page.layout;
     let toggle = |id: &'static str, view: ViewId, is_open: bool, name: &'static str| {
@@ -148,6 +159,7 @@ fn view_top_bar(page: &Page) -> Html {
                 <button type="button" class="btn" id="new-cluster" aria-expanded={settings_open.to_string()}
                     onclick={on_click(Navigation::ToggleView(ViewId::Settings))}>{tr!("top.new-cluster")}</button>
                 if settings_open { {settings::view(&page.tools.settings, &page.player)} }
+                if page.player.permits(Permission::Write) { {button("btn add-member", tr!("membership.add"), console::Message::AddMember)} }
             </div>
             {vitals::view(&page.player)}
             {icon_button("help", tr!("top.keys"), html! { "?" }, Navigation::ToggleView(ViewId::Help))}
@@ -195,7 +207,8 @@ fn view_dock(page: &Page) -> Html {
 
 fn view_inspector(page: &Page) -> Html {
     let (player, layout) = (&page.player, &page.layout);
-    let body = inspector::view_page(&page.tools.inspector, layout.inspector_tab, player);
+    let remove = WorkbenchRoute::view_remove_button(page, player.selected_member());
+    let body = inspector::view_page(&page.tools.inspector, layout.inspector_tab, player, remove);
     let is_sheet = layout.sheet_area == Some(PageArea::Inspector);
     let splitter = view_splitter(Splitter::Inspector);
     inspector::view(layout.inspector_tab, body, player, is_sheet, splitter)

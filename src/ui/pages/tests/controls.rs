@@ -117,9 +117,13 @@ fn member_card_has_the_playgrounds_buttons_and_the_screens_additions() {
     };
     let shared = "Crash, Isolate, Force election timeout";
     assert_eq!(buttons(Page::new_playground(false, true)), shared);
-    for page in [page_after_put(5).0, task_page("choosing-a-leader", 4)] {
-        assert_eq!(buttons(page), format!("{shared}, Pause process, More…"));
-    }
+    let in_lesson = buttons(task_page("choosing-a-leader", 4));
+    assert_eq!(in_lesson, format!("{shared}, Pause process, More…"));
+    let on_workbench = buttons(page_after_put(5).0);
+    assert_eq!(
+        on_workbench,
+        format!("{shared}, Pause process, Remove member, More…")
+    );
     let mut embed = page_after_put(5).0;
     embed.set_route(&EmbedRoute);
     embed.player.permissions = Permissions::only(vec![Permission::Partition]);

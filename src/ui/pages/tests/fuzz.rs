@@ -317,6 +317,11 @@ impl Fuzzer {
             8 => console::Message::RecallHistory(self.flip()),
             9 => console::Message::Interrupt,
             10 => console::Message::CloseStdin,
+            11 => match self.below(3) {
+                0 => console::Message::AddMember,
+                1 => console::Message::RemoveMember(self.member()),
+                _ => console::Message::CancelMembershipChange,
+            },
             _ => console::Message::Clear,
         }
     }

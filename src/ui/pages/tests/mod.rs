@@ -24,6 +24,7 @@ mod log_editor;
 mod logs_view;
 mod majority;
 mod member_view;
+mod membership;
 mod navigation;
 mod new_cluster;
 mod notes;

@@ -5,6 +5,7 @@ use crate::ui::components::button;
 use crate::ui::layout;
 use crate::ui::pages::{Page, chunks};
 use crate::ui::player::{CardPlacement, Navigation, ViewId};
+use crate::ui::router::RouteId;
 use crate::ui::tools::{cards, stage};
 use crate::view::commands::CommandTarget;
 use crate::words::tr;
@@ -78,6 +79,9 @@ pub fn view_card(page: &Page) -> Option<Html> {
         <>
             // The playback bar offers only *Heal* now.
             if lesson.is_solving_puzzle() && page.player.has_cut_link() { {button("btn", tr!("cut.open"), Navigation::ChooseSides)} }
+            if let (RouteId::Workbench, Some(CommandTarget::Member(id))) = (page.route.id(), page.tools.cards.target()) {
+                {chunks::workbench::view_remove_button(page, id)}
+            }
             // A task may need a fault that only the inspector has.
             if has_inspector(page) || lesson.guide().is_some_and(|it| it.task().is_some()) {
                 {button("btn", tr!("command.more"), Navigation::OpenView(ViewId::Selected))}

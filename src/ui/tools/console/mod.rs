@@ -9,6 +9,7 @@ mod console_command;
 mod editor;
 mod history_search;
 mod jobs;
+mod membership;
 mod panel;
 #[cfg(test)]
 mod paste_tests;
@@ -16,6 +17,7 @@ mod paste_tests;
 mod restore_tests;
 mod screen;
 mod sync;
+mod table;
 #[cfg(test)]
 mod tests;
 
@@ -25,6 +27,7 @@ pub use screen::{OutputBlock, OutputStyle, Screen};
 
 use crate::cluster::{Action, World};
 use crate::etcdctl::{LineResult, ProcessEffects, Shell};
+use crate::raft::NodeId;
 use crate::timeline::BranchId;
 use crate::ui::player::{Chunk, Permission, Player, Tool};
 use crate::view::{
@@ -65,6 +68,12 @@ pub enum Message {
     Clear,
     /// Input to the text box of `vi` or `nano`.
     Editor(EditorMessage),
+    /// Runs the commands that add a new member and start it.
+    AddMember,
+    /// Runs the commands that remove a member and stop it.
+    RemoveMember(NodeId),
+    /// Stops waiting to add or remove a member.
+    CancelMembershipChange,
 }
 
 #[derive(Default)]
@@ -85,6 +94,8 @@ pub struct State {
     /// The simulation step and exit code of the last finished command. The code is printed only after all commands on
     /// the line (as in `a; b`) have run.
     unprinted_exit_status: Option<(u64, u8)>,
+    /// The progress of *Add member* or *Remove member*.
+    membership_change: Option<Box<membership::Procedure>>,
     last_synced_branch: Option<BranchId>,
     /// The number of events in the simulation's trace (event log) that the console has already processed.
     trace_cursor: usize,
@@ -118,6 +129,9 @@ impl Tool for State {
             Message::CloseStdin => self.close_stdin(player),
             Message::Clear => self.screen.clear(),
             Message::Editor(message) => self.update_editor(message, player),
+            Message::AddMember => self.begin_membership_change(None, player),
+            Message::RemoveMember(member) => self.begin_membership_change(Some(member), player),
+            Message::CancelMembershipChange => self.cancel_membership_change(player),
         }
         // Show the output immediately, even while playback is paused.
         self.sync(player);
@@ -303,6 +317,9 @@ impl State {
         self.echo_input(&format!("{}{line}^C", self.prompt(player)), player);
         self.shell.abort_line();
         self.typeahead.clear();
+        if self.foreground.is_none() && self.membership_change.is_some() {
+            return self.cancel_membership_change(player);
+        }
         let running = self.foreground.take().or_else(|| self.background.pop());
         if let Some(mut running) = running {
             let reaction = running.process.interrupt();

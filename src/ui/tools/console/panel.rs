@@ -1,7 +1,8 @@
 //! The console's view: the output, the input field, and its keyboard and paste handling.
 
+use super::membership::WaitNotice;
 use super::screen::join_partial_lines;
-use super::{Message, OutputBlock, OutputStyle, State, editor};
+use super::{Message, OutputBlock, OutputStyle, State, editor, table};
 use crate::cluster::{EtcdVersion, Member};
 use crate::raft::NodeId;
 use crate::ui::browser::{focus, scroll_to_end};
@@ -29,13 +30,16 @@ pub fn view(state: &State, player: &Player) -> Html {
         None => state.prompt(player),
     };
     let endpoint = player.session.world().member(player.endpoint());
+    let wait_notice = state.wait_notice(player);
     let console = memo(ConsoleProps {
         output: state.screen.visible.clone(),
         prompt,
         search_result_text: search_text,
         input: state.input.clone(),
         is_busy: state.is_busy(),
-        is_waiting_for_play: state.is_busy() && !player.playback.is_playing,
+        is_waiting_for_play: (state.is_busy() || wait_notice.is_some())
+            && !player.playback.is_playing,
+        wait_notice,
         member_ids: player.side_panel_frame().member_ids.clone(),
         member_names: player.side_panel_frame().names.clone(),
         endpoint: player.endpoint(),
@@ -65,6 +69,7 @@ struct ConsoleProps {
     is_busy: bool,
     /// Whether a foreground command is blocked because playback is paused.
     is_waiting_for_play: bool,
+    wait_notice: Option<WaitNotice>,
     member_ids: Shared<Vec<NodeId>>,
     member_names: Shared<Names>,
     endpoint: NodeId,
@@ -122,15 +127,15 @@ pub(super) fn apply_edit_key(key: &str, line: &str, cursor: usize) -> Option<(St
 
 impl Memo for OutputBlock {
     fn view(&self) -> Html {
+        let text = self.text.strip_suffix('\n').unwrap_or(&self.text);
         let class = match self.style {
             OutputStyle::Input => "typed",
-            OutputStyle::Stdout if self.text.starts_with("+-") => "out table",
+            OutputStyle::Stdout if self.text.starts_with("+-") => return table::view(text),
             OutputStyle::Stdout => "out",
             OutputStyle::Stderr => "err",
             OutputStyle::Info => "remark",
             OutputStyle::Hint => "hint-line",
         };
-        let text = self.text.strip_suffix('\n').unwrap_or(&self.text);
         html! { <pre {class}>{text.to_owned()}</pre> }
     }
 }
@@ -154,6 +159,7 @@ impl Memo for ConsoleProps {
                 // On a phone the input field may be off screen, so tapping the placeholder focuses it.
                 if self.output.is_empty() { <p class="faint" onclick={|_| { focus("#console-line"); }}>{format!("etcd {} · {examples}", self.etcd_version)}</p> }
                 {for texts}
+                {self.wait_notice.as_ref().map(WaitNotice::view)}
                 if self.is_waiting_for_play {
                     <p class="waits" data-testid="stands">
                         {tr!("write.stands")}{" "}{resume_button()}

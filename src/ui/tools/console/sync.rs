@@ -33,10 +33,9 @@ impl State {
                 .for_each(|running| self.set_foreground_or_background(running));
         }
         self.reap_finished(player);
-        let is_waiting = self
-            .foreground
-            .as_ref()
-            .is_some_and(ConsoleCommand::is_waiting);
+        let is_retry_due = self.continue_membership_change(player);
+        let foreground = self.foreground.as_ref();
+        let is_waiting = is_retry_due || foreground.is_some_and(ConsoleCommand::is_waiting);
         player.set_console_waiting(is_waiting && player.session.is_live());
         self.screen.show_up_to_step(player.session.steps());
     }
@@ -64,6 +63,7 @@ impl State {
         let shared = last_common_step(session, before, branch).min(session.steps());
         self.typeahead.clear();
         self.screen.truncate_after(shared);
+        self.abandon_membership_change(shared);
         let is_after_fork = |command: &ConsoleCommand| command.start_step > shared;
         if self.foreground.take_if(|job| is_after_fork(job)).is_some() {
             self.shell.discard_line();

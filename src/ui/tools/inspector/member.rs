@@ -33,7 +33,7 @@ impl State {
         self.start_command = self.shows_start_command.then(command);
     }
 
-    pub fn view(&self, player: &Player) -> Html {
+    pub fn view(&self, player: &Player, buttons: Html) -> Html {
         let names = &player.side_panel_frame().names;
         let Some(member) = player.side_panel_frame().member(player.selected_member()) else {
             let text = tr!(
@@ -59,7 +59,7 @@ impl State {
                     </div>
                     {view_action_bar(player.selection(), names, ViewId::Selected)}
                     {error_alert("member-error", player.error_for_view(ViewId::Selected))}
-                    {member_view_button()}
+                    <div class="row actions">{member_view_button()}{buttons}</div>
                     {view_details(member, disk, names)}
                     {view_form(player)}
                 </div>

@@ -221,7 +221,8 @@ pub fn view(page: ViewId, body: Html, player: &Player, open: bool, resizer: Html
     }
 }
 
-pub fn view_page(state: &State, page: ViewId, player: &Player) -> Html {
+/// Renders the content of a tab. `member_buttons` has the screen's own buttons for a selected member.
+pub fn view_page(state: &State, page: ViewId, player: &Player, member_buttons: Html) -> Html {
     let names = &player.side_panel_frame().names;
     let selected = match (page, player.selection().target) {
         (ViewId::Why, _) => return why::view_panel(&state.why, names),
@@ -231,7 +232,7 @@ pub fn view_page(state: &State, page: ViewId, player: &Player) -> Html {
             let page = state.checks.as_ref().map(|it| checks::view(it, player));
             return page.unwrap_or_default();
         }
-        (_, CommandTarget::Member(_)) => state.member_state.view(player),
+        (_, CommandTarget::Member(_)) => state.member_state.view(player, member_buttons),
         (_, CommandTarget::Link(from, to)) => link::view(from, to, player),
         (_, CommandTarget::Message(_)) => message::view(player),
         (_, CommandTarget::Client(id)) => client::view(id, player),

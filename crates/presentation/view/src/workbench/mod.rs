@@ -1,7 +1,8 @@
-//! The tools that only the workbench has: *Planner*, regions and zones, *What if*, the counterexample search, and the
-//! export to real etcd.
+//! The tools that only the workbench has: *Planner*, regions and zones, *What if*, the counterexample search, *Add
+//! member* and *Remove member*, and the export to real etcd.
 
 pub mod cluster_export;
+pub mod membership_change;
 pub mod planner;
 pub mod search;
 pub mod topology;

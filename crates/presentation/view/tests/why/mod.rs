@@ -7,6 +7,7 @@ mod membership;
 mod requests;
 mod retries;
 mod step_links;
+mod unhealthy_cluster;
 
 use crate::support::sessions::*;
 use quorum_cluster::{TraceEvent, TraceEventKind};

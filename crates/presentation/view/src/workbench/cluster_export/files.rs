@@ -24,7 +24,7 @@ pub(super) fn procfile(servers: &[MemberSpec]) -> File {
 }
 
 /// Returns the shell-quoted `etcd` command line with the given flags.
-pub(super) fn command_line(flags: &[(&'static str, String)]) -> String {
+pub(crate) fn command_line(flags: &[(&'static str, String)]) -> String {
     let mut text = "etcd".to_owned();
     for (flag, value) in flags {
         let _ = write!(text, " {}", format_flag(flag, &shell_quote(value)));

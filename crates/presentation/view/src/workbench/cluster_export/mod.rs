@@ -11,6 +11,7 @@ mod shell_script;
 mod tests;
 
 pub use crate::deprecated::cluster_export::*;
+pub(super) use files::command_line;
 
 use quorum_cluster::{Action, ClientSubcommand, EtcdVersion, Member, World, member_flags};
 use quorum_raft::{NodeId, ReadMode};

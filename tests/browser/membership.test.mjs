@@ -1,0 +1,62 @@
+// Add member, Remove member, and the room that the console has for its tables.
+
+import { isThere } from '../../scripts/browser.mjs';
+import { tools } from '../../scripts/tools.mjs';
+import { advance, advanceUntil, installClock } from './clock.mjs';
+import { member } from './quorum.mjs';
+import { pageTest } from './support.mjs';
+import { console_ } from './tabs.mjs';
+
+const { expect } = tools('@playwright/test');
+
+const sizes = [{ width: 1440, height: 900 }, { width: 1366, height: 680 }, { width: 390, height: 664 }];
+
+for (const size of sizes.slice(1)) {
+  pageTest(`a member is added and removed with buttons at width ${size.width}`, { ...size, address: '?poster' }, async (page) => {
+    await installClock(page);
+    await page.goto(new URL('./?workbench', page.url()).href);
+    await isThere(page);
+    const add = page.locator('#app').getByRole('button', { name: 'Add member' });
+    await expect(add).toBeInViewport({ ratio: 1 });
+    await add.click();
+    await expect(page.locator('.screen')).toContainText('$ etcdctl member add infra6 --peer-urls=');
+    await expect(page.locator('.screen')).toBeFocused();
+    await advanceUntil(page, '[data-testid=membership-wait]', 'Retrying in');
+    await expect(page.getByTestId('membership-wait').getByRole('button', { name: 'Cancel' })).toBeInViewport();
+    await advanceUntil(page, '.screen', 'Started infra6');
+    await expect(page.locator('#app .member')).toHaveCount(6);
+
+    await member(page, 2).press('Enter');
+    await page.locator('.detail-card').getByRole('button', { name: 'Remove member' }).click();
+    await advanceUntil(page, '.screen', 'Stopped the process of infra2');
+    await advance(page, 10_000);
+    await expect(page.locator('#app .member')).toHaveCount(5);
+  });
+}
+
+for (const size of sizes) {
+  pageTest(`the status table wraps, and the console starts below the log, at width ${size.width}`, { ...size, address: '?workbench&at=2' }, async (page) => {
+    await console_(page);
+    const screen = page.locator('.screen');
+    await page.locator('#console-line').fill('etcdctl endpoint status -w table');
+    await page.keyboard.press('Enter');
+    await page.getByTestId('stands').getByRole('button').click();
+    await expect(screen.locator('.table').getByText('DOWNGRADE ENABLED')).toBeInViewport({ ratio: 1 });
+    expect(await screen.evaluate((it) => it.scrollWidth - it.clientWidth)).toBe(0);
+
+    const heading = await screen.getByText('IS LEADER').boundingBox();
+    const value = await screen.locator('.table > :nth-child(4) > :nth-child(9)').boundingBox();
+    expect([value.x, Math.round((value.y - heading.y) / heading.height)]).toEqual([heading.x, 2]);
+    const copied = await screen.locator('.table').evaluate((table) => {
+      getSelection().selectAllChildren(table);
+      return [getSelection().toString().trim(), table.textContent];
+    });
+    expect(copied[0]).toBe(copied[1]);
+
+    if (size.width < 1000) return;
+    const [lastRow, dock] = await Promise.all(['.logs .logrow', '.console-dock'].map((it) => page.locator(it).last().boundingBox()));
+    expect(dock.y - lastRow.y - lastRow.height).toBeLessThan(24);
+    const vitals = await page.locator('.vitals').evaluate((it) => it.scrollWidth - it.clientWidth);
+    expect(vitals, 'Add member leaves room for the vitals').toBe(0);
+  });
+}
