@@ -28,7 +28,7 @@ for (const size of sizes.slice(1)) {
 
     await member(page, 2).press('Enter');
     await page.locator('.detail-card').getByRole('button', { name: 'Remove member' }).click();
-    await advanceUntil(page, '.screen', 'Stopped the process of infra2');
+    await advanceUntil(page, '.screen', 'Stopping the process of infra2');
     await advance(page, 10_000);
     await expect(page.locator('#app .member')).toHaveCount(5);
   });

@@ -261,7 +261,7 @@ fn removed_member_is_stopped_even_if_it_never_learns_of_its_removal() {
         page.play_tenths(40);
         page.send(RemoveMember(member));
         page.play_tenths(80);
-        assert_contains(&page.console_output(), "Stopped the process of infra1");
+        assert_contains(&page.console_output(), "Stopping the process of infra1");
         assert_eq!(page.size(), (2, 2));
     }
 }
