@@ -60,3 +60,8 @@ for (const size of sizes) {
     expect(vitals, 'Add member leaves room for the vitals').toBe(0);
   });
 }
+
+pageTest('Add member leaves room for the vitals on a short phone', { width: 390, height: 560, paused: true }, async (page) => {
+  await expect(page.locator('.add-member')).toBeInViewport({ ratio: 1 });
+  await expect.poll(() => page.locator('.vitals').evaluate((it) => it.scrollWidth - it.clientWidth)).toBe(0);
+});
