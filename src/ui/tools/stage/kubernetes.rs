@@ -72,18 +72,25 @@ impl Memo for ControlPlaneProps {
             return Html::default();
         };
         let is_available = demo.api_server.tone == ComponentHealth::Well;
-        let wire = |x: f64, (from, to): (f64, f64), runs: bool| {
-            let (x, from, to) = (format_coord(x), format_coord(from), format_coord(to));
-            let d = format!("M{x} {from}V{to}");
+        let bent_wire = |from: f64, corner: Point, end: Point, runs: bool| {
+            let [x, from, y, end_x, end_y] =
+                [corner.x, from, corner.y, end.x, end.y].map(format_coord);
+            let d = format!("M{x} {from}V{y}H{end_x}V{end_y}");
             html! { <path class="shop-wire" data-idle={(!runs || !is_available).to_string()} {d} /> }
+        };
+        let wire = |x: f64, (from, to): (f64, f64), runs: bool| {
+            let end = Point::new(x, to);
+            bent_wire(from, end, end, runs)
         };
         let middle = |area: &Rect| (area.left + area.right) / 2.0;
         let workers = layout.slabs.iter().zip(&demo.workers);
         let workers = workers
             .map(|(slab, node)| wire(middle(slab), (slab.bottom, -layout.border), node.runs));
         let members = ring.members.iter().zip(&self.running_by_member);
-        let members = members
-            .map(|(node, runs)| wire(node.at.x, (0.0, node.at.y - ring.outer_radius()), *runs));
+        let members = members.map(|(node, runs)| {
+            let end = node.at.moved(0.0, -ring.outer_radius());
+            bent_wire(0.0, layout.connection_corner(end), end, *runs)
+        });
         let card_wire = |card: Rect| wire(middle(&card), (0.0, card.top), true);
         let cards = layout.cards.map(card_wire);
         let full_width = |top: f64, bottom: f64| Rect {

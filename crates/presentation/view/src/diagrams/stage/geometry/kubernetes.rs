@@ -94,6 +94,19 @@ impl KubernetesLayout {
         ((0..count).map(at).collect(), width)
     }
 
+    /// Returns the corner of the connection from the API server to a member whose top is at `end`. The connection runs
+    /// down to that corner, across, and down again. It avoids the cards, which would seem to be connected to etcd.
+    #[doc(hidden)]
+    pub fn connection_corner(&self, end: Point) -> Point {
+        const GAP: f64 = 8.0;
+        let [left, right] = self.cards;
+        let y = left.bottom + GAP;
+        if end.y < y {
+            return end;
+        }
+        Point::new(end.x.max(left.right + GAP).min(right.left - GAP), y)
+    }
+
     /// Returns the midpoint of the baseline of a worker node's name.
     pub fn worker_name_position(&self, slab: &Rect) -> Point {
         let middle = (slab.bottom - self.border) / 2.0;
@@ -113,6 +126,19 @@ impl KubernetesLayout {
 #[cfg(test)]
 mod tests {
     use super::*;
+
+    #[test]
+    fn connection_to_a_member_below_a_card_avoids_that_card() {
+        for size in [(390.0, 292.0), (918.0, 477.0)] {
+            let layout = KubernetesLayout::new(3, size, true);
+            let [left, right] = layout.cards;
+            for x in [left.left + 5.0, size.0 / 2.0, right.left + 5.0] {
+                let corner = layout.connection_corner(Point::new(x, 150.0));
+                assert!(left.right < corner.x && corner.x < right.left && corner.y > left.bottom);
+                assert_eq!(corner.x == x, x == size.0 / 2.0);
+            }
+        }
+    }
 
     #[test]
     fn layout_fits_in_half_the_stage_without_overlaps() {
