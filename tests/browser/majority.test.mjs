@@ -142,10 +142,10 @@ for (const height of [443, 500, 640]) {
       const [upper, lower] = await Promise.all([above, '.words'].map((part) => frame.locator(part).boundingBox()));
       return Math.round(lower.y - upper.y - upper.height);
     };
-    assert.equal(await gap('.transport'), 0);
+    assert.equal(await gap('.lesson-picture'), 0);
     await member(frame, 1).tap();
     await frame.locator('.detail-card').waitFor();
-    assert.equal(await gap('.transport'), 0);
+    assert.equal(await gap('.lesson-picture'), 0);
     assert.deepEqual(await hidden(frame, '.stage .member .disc, .goal, .card-actions .btn'), []);
   });
 }

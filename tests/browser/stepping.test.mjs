@@ -57,7 +57,7 @@ pageTest('the rewind slider is disabled until time has passed', { address: `${ad
   await expect(slider).toBeEnabled();
 });
 
-pageTest('a lesson on a phone shows the sentence of each step, and its Step button stays in place', { width: 390, height: 664, address: '?lesson=keys&step=4' }, async (page) => {
+pageTest('a lesson on a phone shows the sentence of each step, and its Step button stays in place', { width: 390, height: 664, address: '?lesson=old-reads&step=3' }, async (page) => {
   const [sentence, button] = [page.locator('#app').getByTestId('sentence'), page.locator('#app [data-press=step-forward]')];
   await expect(sentence).toBeHidden();
   const before = await button.boundingBox();

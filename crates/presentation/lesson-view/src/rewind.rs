@@ -6,15 +6,15 @@
 use crate::key_table::store_of;
 use quorum_cluster::{Member, World};
 use quorum_kv::Revision;
-use quorum_raft::{Index, NodeId, Term};
+use quorum_raft::{NodeId, Term};
 use quorum_sim::SimTime;
 use quorum_timeline::{BranchId, Position, Session};
 
 /// The wall-clock duration of each direction of a [`Rewind`].
 const LEG_WALL_US: u64 = 1_200_000;
 
-/// The state of a cluster that a lesson shows. Timers and messages in flight are left out, because they differ between
-/// any two runs.
+/// The state of a cluster that a lesson shows. Timers, messages and the ends of the logs are left out, because they differ
+/// between two runs even if the student did what the lesson's script does.
 #[derive(Clone, PartialEq, Eq, Debug)]
 struct VisibleState {
     members: Vec<MemberState>,
@@ -24,8 +24,8 @@ struct VisibleState {
 #[derive(Clone, PartialEq, Eq, Debug)]
 struct MemberState {
     id: NodeId,
-    /// The current term and the last log index, or `None` if the member is down.
-    term_and_last_index: Option<(Term, Index)>,
+    /// The current term, or `None` if the member is down.
+    term: Option<Term>,
     revision: Revision,
     keys_and_values: Vec<(Vec<u8>, Vec<u8>)>,
     reachable: Vec<NodeId>,
@@ -35,11 +35,10 @@ impl VisibleState {
     fn new(world: &World) -> VisibleState {
         let state = |member: &Member| {
             let (id, store) = (member.id(), store_of(world, member));
-            let node = member.server().map(|server| server.node());
             let peers = world.members().map(Member::id);
             MemberState {
                 id,
-                term_and_last_index: node.map(|node| (node.term(), node.last_index())),
+                term: member.server().map(|server| server.node().term()),
                 revision: store.revision(),
                 keys_and_values: store
                     .iter()

@@ -82,6 +82,7 @@ impl LessonRoute {
                 .then_some("needs-network"),
             (has_console && needs.is_some_and(|it| !it.console)).then_some("unused-console"),
             state.has_left_run().then_some("rewound"),
+            (!state.next_parts().is_empty()).then_some("with-next-parts"),
             match page.player.session.options().members {
                 0..=2 => Some("few one-or-two"),
                 3 => Some("few"),

@@ -137,6 +137,7 @@ fn students_write_is_still_in_their_run() {
     page.send(Lesson::ShowMyRun);
     assert_eq!(page.player.session.trace_hash(), hash);
     assert_eq!(page.members_with_name(), [2, 3, 4]);
+    assert!(page.focus_selector().unwrap().starts_with(".exploring"));
     assert!(page.dom().has(".exploring") && !page.dom().has(NOTICE));
     page.send(Lesson::ReturnToLesson);
     assert!(page.tools.lesson.is_rewinding());
@@ -206,6 +207,18 @@ fn run_that_looks_the_same_is_left_without_a_notice() {
     let mut page = lesson_page("backup-and-restore");
     page.run_command("P=/etc/kubernetes/pki/etcd; etcdctl snapshot save backup.db --cacert $P/ca.crt --cert $P/server.crt --key $P/server.key");
     page.play_to_phase(StepPhase::Done { by_learner: true });
+    page.send(Lesson::Next);
+    assert!(!page.dom().has(NOTICE));
+}
+
+#[test]
+fn recovery_that_follows_the_text_is_left_without_a_notice() {
+    let mut page = untouched_page("majority-lost", 4);
+    page.crash(1);
+    page.frame_after(100_000);
+    page.run_command("etcd --name infra1 --data-dir infra1.etcd --force-new-cluster");
+    page.play_to_phase(StepPhase::Done { by_learner: true });
+    page.advance(300_000);
     page.send(Lesson::Next);
     assert!(!page.dom().has(NOTICE));
 }

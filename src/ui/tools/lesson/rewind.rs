@@ -3,7 +3,7 @@
 use super::{Message, State};
 use crate::ui::browser::media_matches;
 use crate::ui::components::button;
-use crate::ui::player::{PlaybackHold, Player};
+use crate::ui::player::{Effect, PlaybackHold, Player};
 use crate::view::lesson::{Rewind, StudentRun};
 use crate::words::tr;
 use yew::prelude::*;
@@ -110,6 +110,8 @@ impl State {
     pub(super) fn show_left_run(&mut self, player: &mut Player) {
         if let Some(run) = self.left_run.take().and_then(|it| it.run) {
             run.show(&mut player.session);
+            // The button disappears when it is pressed.
+            player.emit(Effect::Focus(".exploring .btn, #lesson-next"));
             player.playback.is_playing = false;
         }
     }
