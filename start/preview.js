@@ -50,9 +50,9 @@ function placeRing(stage, table) {
   ['center', 'axis-x', 'axis-y', 'radius'].forEach((name, k) => stage.style.setProperty(`--${name}`, String(ring[k])));
 }
 
-/** Measures the height that a question or a task leaves for the picture above it. The style sheet uses that on phones. */
+/** Measures the height that a question leaves for the picture above it. The style sheet uses that on phones. */
 function fitAnswers() {
-  const [main, picture, text] = ['main', ':is(.asks, .does) .lesson-picture', '.lesson-text'].map((selector) => element(selector, preview));
+  const [main, picture, text] = ['main', '.asks .lesson-picture', '.lesson-text'].map((selector) => element(selector, preview));
   main.style.removeProperty('--picture');
   if (picture) main.style.setProperty('--picture', `${picture.clientHeight + text.clientHeight - text.scrollHeight}px`);
 }

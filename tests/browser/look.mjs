@@ -148,7 +148,7 @@ export async function look(stands) {
   }
 
   // All answers are in sight, or it can be seen that there are more.
-  const answers = [...document.querySelectorAll('button.choice')];
+  const answers = [...document.querySelectorAll('.choices > button.choice')];
   if (answers.length) {
     const edge = document.querySelector('.lesson-text').getBoundingClientRect().bottom;
     const lowest = Math.max(...answers.map((answer) => answer.getBoundingClientRect().bottom)) - edge;

@@ -2,7 +2,7 @@
 
 use super::{Announcements, Route, RouteInfo, TargetRoute};
 use crate::kv::Request;
-use crate::lessons::{StepPhase, UiPart};
+use crate::lessons::{Guide, StepPhase, UiPart};
 use crate::raft::NodeId;
 use crate::ui::components::{LegendButton, PlaybackBar};
 use crate::ui::layout::{Section, TopBar};
@@ -72,6 +72,8 @@ impl LessonRoute {
             state.step_mentions_ui_part(UiPart::Futures) && !state.is_exploring(&page.player);
         let has_console = shows_input_panel(page, UiPart::Console);
         let needs = state.task_needs();
+        // The text after a task may suggest a command.
+        let is_done = matches!(state.phase(), Some(StepPhase::Done { .. }));
         // Next to the Kubernetes demo or the write form, the console is secondary and gets less space.
         let is_about_console =
             has_console && page.player.kubernetes().is_none() && !shows(UiPart::Write);
@@ -80,7 +82,12 @@ impl LessonRoute {
             needs
                 .is_some_and(|it| it.network)
                 .then_some("needs-network"),
-            (has_console && needs.is_some_and(|it| !it.console)).then_some("unused-console"),
+            (has_console && !is_done && needs.is_some_and(|it| !it.console))
+                .then_some("unused-console"),
+            state
+                .guide()
+                .is_some_and(Guide::is_puzzle)
+                .then_some("is-puzzle"),
             state.has_left_run().then_some("rewound"),
             (!state.next_parts().is_empty()).then_some("with-next-parts"),
             match page.player.session.options().members {

@@ -1,5 +1,5 @@
 //! The lesson's *Next* button, and the scrolling of the lesson text. If a quiz question's choices are out of view, the
-//! button scrolls to them. If the cluster diagram is laid out above the text, it shrinks so that a question or a task fits.
+//! button scrolls to them. If the cluster diagram is laid out above the text, it shrinks so that the question fits.
 
 use super::{Message, feedback};
 use crate::lessons::StepPhase;
@@ -38,11 +38,6 @@ impl NextButtonProps {
     fn is_asking(&self) -> bool {
         self.phase == StepPhase::Asking
     }
-
-    /// Returns whether a quiz question or a task is waiting for the student, who has to see all of it.
-    fn is_interactive(&self) -> bool {
-        matches!(self.phase, StepPhase::Asking | StepPhase::Doing)
-    }
 }
 
 pub enum ButtonMessage {
@@ -74,8 +69,8 @@ impl Component for NextButton {
         match message {
             ButtonMessage::ChoicesVisible(is_visible) => self.has_hidden_choices = !is_visible,
             ButtonMessage::LessonResized => {
-                if ctx.props().is_interactive() {
-                    shrink_diagram_for_text(true);
+                if ctx.props().is_asking() {
+                    shrink_diagram_for_quiz(true);
                 }
                 scroll_lesson_text("#lesson-next");
                 return false;
@@ -105,7 +100,7 @@ impl Component for NextButton {
         }
         if self.last_step_id != props.step_id {
             self.last_step_id.clone_from(&props.step_id);
-            shrink_diagram_for_text(props.is_interactive());
+            shrink_diagram_for_quiz(props.is_asking());
             self.in_view_observer = None;
         }
         if props.is_asking() != self.in_view_observer.is_some() {
@@ -145,16 +140,16 @@ pub(super) fn view_arrow(path: &'static str) -> Html {
     }
 }
 
-/// Shrinks a diagram above the lesson text so that a question or a task fits, within the limits of the style sheet. The
+/// Shrinks a diagram above the lesson text so that a quiz question fits, within the limits of the style sheet. The
 /// height then stays fixed for the lesson step, even if the text changes.
-fn shrink_diagram_for_text(is_interactive: bool) {
+fn shrink_diagram_for_quiz(is_asking: bool) {
     let Some(lesson) = query_selector(".lesson > main") else {
         return;
     };
     // Without an inline style, the style sheet determines the diagram's height.
     let _ = lesson.remove_attribute("style");
     let elements = query_selector(".lesson-picture").zip(query_selector(TEXT_SELECTOR));
-    if let Some((diagram, text)) = elements.filter(|_| is_interactive) {
+    if let Some((diagram, text)) = elements.filter(|_| is_asking) {
         let overflow = text.scroll_height() - text.client_height();
         let (left, height) = (diagram.client_height() - overflow, window_size().1.max(1));
         let _ = lesson.set_attribute("style", &format!("--picture:calc(100cqh*{left}/{height})"));
