@@ -5,7 +5,7 @@ use super::submission::load_homework;
 use super::{Message, OpenLesson, State};
 use crate::base::pasted;
 use crate::lessons::{
-    Guide, Lesson, SharedLesson, lint_edition_fallback, play_with_edition_fallback,
+    Guide, Lesson, SharedLesson, UiPart, lint_edition_fallback, play_with_edition_fallback,
     script_to_lesson_markdown, step_epilogues,
 };
 use crate::script::Failure;
@@ -148,6 +148,7 @@ impl State {
             let restarts = open.guide.load_extras(&text, &mut player.session);
             // An edit of the draft may have added or removed a question.
             open.score = QuizScore::from_text(&open.score.to_string(), &lesson);
+            open.parts_by_step = parts_by_step(&lesson);
             open.assignment = Assignment::new(lesson, &text);
             open.key_terms = view::introduced_terms(&text);
             (open.step_epilogues, open.markdown) = (step_epilogues(&text), text);
@@ -185,6 +186,7 @@ impl State {
             score: self.stored_score(&name, guide.lesson()),
             retry_steps: Vec::new(),
             student_work: homework,
+            parts_by_step: parts_by_step(guide.lesson()),
             vocabulary: Vocabulary::by_step(&name, &text, guide.lesson().steps.len()),
             assignment,
             name,
@@ -215,4 +217,9 @@ impl State {
             }
         }
     }
+}
+
+fn parts_by_step(lesson: &Lesson) -> Vec<Vec<UiPart>> {
+    let steps = lesson.steps.iter();
+    steps.map(|step| step.ui_parts().collect()).collect()
 }

@@ -139,6 +139,8 @@ struct OpenLesson {
     /// simulation plays on to the next step, or once the step's task is done.
     step_epilogues: Vec<Text>,
     key_terms: Vec<&'static Term>,
+    /// The UI parts that each step mentions or needs. The core Wasm chunk reads them, and so needs no code for lesson text.
+    parts_by_step: Vec<Vec<UiPart>>,
     /// The terms that the status line may use in each step. Empty if it may use all.
     vocabulary: Vec<Vocabulary>,
     /// The tasks and explanations that the lesson asks the student to submit.
@@ -470,17 +472,18 @@ impl State {
 
     /// Returns whether any lesson step so far mentions or needs `part` (a panel or diagram element).
     pub fn has_introduced_ui_part(&self, part: UiPart) -> bool {
-        self.guide()
-            .is_some_and(|guide| guide.visible_parts().contains(&part))
+        self.open_lesson.as_ref().is_some_and(|open| {
+            let steps = &open.parts_by_step[..=open.guide.step_index()];
+            steps.iter().any(|parts| parts.contains(&part))
+        })
     }
 
     /// Returns whether the current lesson step itself mentions or needs `part` (a panel or diagram element).
     pub fn step_mentions_ui_part(&self, part: UiPart) -> bool {
-        let guide = self.guide();
-        // A decision step always shows the Raft logs, where its outcome is visible.
-        let decides = |guide: &Guide| part == UiPart::Log && guide.decision().is_some();
-        guide.is_some_and(|guide| {
-            decides(guide) || guide.step().ui_parts().any(|named| named == part)
+        self.open_lesson.as_ref().is_some_and(|open| {
+            // A decision step always shows the Raft logs, where its outcome is visible.
+            let decides = part == UiPart::Log && open.guide.decision().is_some();
+            decides || open.parts_by_step[open.guide.step_index()].contains(&part)
         })
     }
 
