@@ -130,15 +130,6 @@ fn lesson_says_that_it_leaves_a_run_with_a_bumped_revision() {
 }
 
 #[test]
-fn version_2_error_is_not_shown_as_a_success() {
-    let mut page = lesson_page("talk-to-etcd");
-    page.send(lesson::Message::GoToStep(5));
-    page.run_and_settle(&page.step_command());
-    assert_contains(&page.console_text(), "Key not found");
-    assert_contains(&page.text(".stage .client"), "Error");
-}
-
-#[test]
 fn other_file_and_directory_names_count_and_the_lesson_continues_with_its_own() {
     let mut page = page_at(SAVE);
     page.run_and_settle(&page.step_command().replace("backup.db", "/opt/mine.db"));
@@ -248,4 +239,5 @@ fn talk_to_etcd_lets_students_try_api_version_2() {
     page.send(lesson::Message::GoToStep(5));
     page.run_and_settle(&page.step_command());
     assert_contains(&page.console_text(), "Key not found");
+    assert_contains(&page.text(".stage .client"), "Error");
 }
