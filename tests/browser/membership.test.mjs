@@ -11,7 +11,15 @@ const { expect } = tools('@playwright/test');
 
 const sizes = [{ width: 1440, height: 900 }, { width: 1366, height: 680 }, { width: 390, height: 664 }];
 
-for (const size of sizes.slice(1)) {
+/** Checks that the latest command is in view. The output scrolls behind it, so it must also be on top. */
+async function expectCommand(page, text) {
+  const command = page.locator('.screen .typed').last();
+  await expect(command).toContainText(text);
+  await expect(command).toBeInViewport({ ratio: 0.99 });
+  await command.click({ trial: true });
+}
+
+for (const size of [...sizes.slice(1), { width: 460, height: 560 }]) {
   pageTest(`a member is added and removed with buttons at width ${size.width}`, { ...size, address: '?poster' }, async (page) => {
     await installClock(page);
     await page.goto(new URL('./?workbench', page.url()).href);
@@ -23,7 +31,12 @@ for (const size of sizes.slice(1)) {
     await expect(page.locator('.screen')).toBeFocused();
     await advanceUntil(page, '[data-testid=membership-wait]', 'Retrying in');
     await expect(page.getByTestId('membership-wait').getByRole('button', { name: 'Cancel' })).toBeInViewport();
+    await expectCommand(page, 'member add infra6');
+    await page.getByTestId('membership-wait').getByRole('status').click({ trial: true });
+    const [field, endpoint] = await Promise.all(['textarea', 'select'].map((it) => page.locator(`.console-line ${it}`).boundingBox()));
+    expect(endpoint.y, 'the endpoint shares the row of the prompt').toBeLessThan(field.y + field.height);
     await advanceUntil(page, '.screen', 'Started infra6');
+    await expectCommand(page, 'member add infra6');
     await expect(page.locator('#app .member')).toHaveCount(6);
 
     await member(page, 2).press('Enter');
@@ -31,6 +44,9 @@ for (const size of sizes.slice(1)) {
     await advanceUntil(page, '.screen', 'Stopping the process of infra2');
     await advance(page, 10_000);
     await expect(page.locator('#app .member')).toHaveCount(5);
+    await page.locator('#console-line').fill('etcdctl help');
+    await page.keyboard.press('Enter');
+    await expect(page.locator('.screen .pinned').last()).not.toBeInViewport();
   });
 }
 

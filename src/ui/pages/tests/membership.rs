@@ -367,6 +367,20 @@ fn kubeadm_cluster_gets_certificates_and_a_member_with_tls() {
 }
 
 #[test]
+fn change_that_needs_a_password_ends_with_etcds_error() {
+    let mut page = page_after(3, 6);
+    page.run_command("etcdctl user add root:secret; etcdctl auth enable");
+    page.play_tenths(20);
+    page.send(AddMember);
+    page.play_tenths(20);
+    let output = page.console_output();
+    assert_contains(&output, "Authentication Enabled");
+    assert_contains(&output, "user name is empty");
+    assert_eq!((page.size(), page.attempts()), ((3, 3), 1));
+    assert!(!page.dom().has(WAIT));
+}
+
+#[test]
 fn add_member_works_in_the_workbench_of_a_lesson() {
     let mut page = lesson_page("any-member");
     page.send(layout::Message::SetLessonOnly(false));

@@ -190,13 +190,14 @@ impl State {
         shell.env.set_endpoint(address);
         shell.env.sync_with(world);
         let host = member.map(Member::name).unwrap_or_default();
-        self.echo_input(
-            format!("{host} {}{line}", shell.prompt()).trim_start(),
-            player,
-        );
+        // The command that starts a member is too long to stay in view.
+        let style = member.map_or(OutputStyle::Input, |_| OutputStyle::PinnedInput);
+        let echo = format!("{host} {}{line}", shell.prompt());
+        let step = player.session.steps();
+        self.screen.print(step, style, echo.trim_start());
         let entered = shell.enter(line);
         let own = std::mem::replace(&mut self.shell, shell);
-        self.handle_line_result(entered, Some(player.session.steps()), player);
+        self.handle_line_result(entered, Some(step), player);
         self.shell = own;
         self.reap_finished(player);
     }

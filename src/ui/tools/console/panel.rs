@@ -130,6 +130,7 @@ impl Memo for OutputBlock {
         let text = self.text.strip_suffix('\n').unwrap_or(&self.text);
         let class = match self.style {
             OutputStyle::Input => "typed",
+            OutputStyle::PinnedInput => "typed pinned",
             OutputStyle::Stdout if self.text.starts_with("+-") => return table::view(text),
             OutputStyle::Stdout => "out",
             OutputStyle::Stderr => "err",

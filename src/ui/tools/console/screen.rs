@@ -10,6 +10,8 @@ const MAX_SCROLLBACK_BLOCKS: usize = 2_000;
 pub enum OutputStyle {
     /// The echoed prompt and command line.
     Input,
+    /// A command line that a button has entered. The user hasn't typed it, so it stays in view above its output.
+    PinnedInput,
     Stdout,
     Stderr,
     /// A message from the console itself, such as an exit code or tab completion candidates.
@@ -58,11 +60,10 @@ impl Screen {
     /// Inserts `text` after all output printed up to simulation step `step`, which may be in the past.
     pub fn print(&mut self, step: u64, style: OutputStyle, text: &str) {
         let at = self.block_count_at_step(step);
+        let is_input = matches!(style, OutputStyle::Input | OutputStyle::PinnedInput);
         match self.scrollback[..at].last_mut() {
             _ if text.is_empty() => {}
-            Some(last)
-                if last.step == step && last.style == style && style != OutputStyle::Input =>
-            {
+            Some(last) if last.step == step && last.style == style && !is_input => {
                 last.text.push_str(text);
             }
             _ => {
