@@ -42,6 +42,11 @@ impl App {
         }
     }
 
+    pub(super) fn has_pending_focus(&self) -> bool {
+        let mut effects = self.page.effects.iter();
+        effects.any(|it| matches!(it, Effect::Focus(_)))
+    }
+
     /// Runs the effects that need the updated DOM: focusing, scrolling and printing.
     pub(super) fn run_post_render_effects(&mut self) {
         let mut selectors = None;

@@ -332,10 +332,15 @@ impl App {
         }
         let rate = self.page.player.rate();
         self.advance_playback();
-        if self.frame_clock.is_catching_up() {
+        // An earlier render may still be finishing. It would focus and scroll a DOM that lacks the change.
+        let moves_focus = self.has_pending_focus();
+        if self.frame_clock.is_catching_up() && !moves_focus {
             return false;
         }
         let changed = self.page.refresh_if_due();
+        if moves_focus {
+            return true;
+        }
         // Render a speed change now, or messages would keep moving at the old speed and then jump back.
         if self.page.player.playback.is_auto_speed() && self.page.player.rate() != rate {
             return true;
