@@ -272,6 +272,10 @@ impl<'a> Notes<'a> {
                 last_index,
                 last_term,
             }) => own_last == (last_index, last_term),
+            // An election whose loser has given up and whose winner is down would be mistaken for the next one.
+            VoteVerdict::Refused(VoteRefusal::AlreadyVoted { vote }) => {
+                candidate.role() != Role::Follower || node_of(self.world, vote).is_some()
+            }
             VoteVerdict::Refused(_) => true,
         })?;
         is_current.then_some(Note::Votes {
