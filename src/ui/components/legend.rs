@@ -5,8 +5,9 @@ use crate::ui::scheduler::{Memo, memo};
 use crate::words::{Key, key, tr};
 use yew::prelude::*;
 
-/// The value shown in the legend's sample entries, messages and members.
-const EXAMPLE_VALUE: &str = "joe";
+/// The value shown in the legend's sample entries, messages and members. No lesson writes it, so a sample can't be taken
+/// for a statement about the run.
+const EXAMPLE_VALUE: &str = "abc";
 
 /// A symbol that the legend explains.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
@@ -26,6 +27,8 @@ pub enum LegendSymbol {
     /// A response message.
     #[doc(alias = "Response")]
     Answer,
+    /// The cross at the place where a message was dropped.
+    LostMessage,
     Committed,
     /// A log entry that is persisted but not yet committed.
     #[doc(alias = "Persisted")]
@@ -48,7 +51,7 @@ pub enum LegendSymbol {
 
 impl LegendSymbol {
     /// The symbols that apply to every cluster, in legend order.
-    pub const CLUSTER_SYMBOLS: [LegendSymbol; 15] = [
+    pub const CLUSTER_SYMBOLS: [LegendSymbol; 16] = [
         LegendSymbol::Leader,
         LegendSymbol::Follower,
         LegendSymbol::Candidate,
@@ -59,6 +62,7 @@ impl LegendSymbol {
         LegendSymbol::Meter,
         LegendSymbol::Request,
         LegendSymbol::Answer,
+        LegendSymbol::LostMessage,
         LegendSymbol::Alive,
         LegendSymbol::Committed,
         LegendSymbol::Stored,
@@ -131,6 +135,10 @@ impl LegendSymbol {
             }
             LegendSymbol::Request => (message("request", EXAMPLE_VALUE), key!("marks.request")),
             LegendSymbol::Answer => (message("", "✓"), key!("marks.answer")),
+            LegendSymbol::LostMessage => {
+                let cross = html! { <g class="loss"><path d="M-6 -6L6 6M6 -6L-6 6" /></g> };
+                (member("follower", cross), key!("marks.lost-message"))
+            }
             LegendSymbol::Committed => (cell("committed"), key!("marks.committed")),
             LegendSymbol::Unsynced => (cell("unsynced"), key!("marks.unsynced")),
             LegendSymbol::NoOp => {

@@ -83,8 +83,8 @@ pub struct Player {
     /// The setup, clients and key of the run's script, if the run is a scenario with captions.
     pub script: Option<ScriptUsage>,
     pub status_filter: Option<StatusFilter>,
-    /// The time of the last action before a lesson's task. Requests that had ended by then are outdated, and hidden.
-    pub requests_since: Option<SimTime>,
+    /// The time at which the open lesson's step starts. See [`Player::shows_request`].
+    pub lesson_step_start: Option<SimTime>,
     run_generation: u64,
     selected: Selected,
     endpoint: EndpointChoice,
@@ -108,7 +108,7 @@ impl Player {
             status: None,
             script: None,
             status_filter: None,
-            requests_since: None,
+            lesson_step_start: None,
             selected: Selected::first_member(&session),
             endpoint: EndpointChoice::default(),
             models: ViewModels::default(),
@@ -132,8 +132,8 @@ impl Player {
     pub fn copy_for_image(&self, session: Session) -> Player {
         let mut copy = Player::new_paused(session);
         (copy.policy, copy.script) = (self.policy, self.script.clone());
-        (copy.status_filter, copy.requests_since) =
-            (self.status_filter.clone(), self.requests_since);
+        (copy.status_filter, copy.lesson_step_start) =
+            (self.status_filter.clone(), self.lesson_step_start);
         copy.models.shown_key = self.models.shown_key.clone();
         copy.set_highlights(self.highlights().clone());
         copy.refresh(0);

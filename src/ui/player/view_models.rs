@@ -1,7 +1,6 @@
 //! The view models that tools share. They are computed together, so they always describe the same moment.
 
 use super::{Highlights, Permission, Player, RefreshFrequency, SharedFrame};
-use crate::cluster::OperationId;
 use crate::ui::scheduler::Shared;
 use crate::view::commands::CommandTarget;
 use crate::view::kubernetes::{KubernetesView, kubernetes_view};
@@ -60,24 +59,16 @@ impl Player {
         &self.models.latest_requests
     }
 
-    /// Returns whether a request is listed. Those of a script's setup, or outdated ones in a lesson's task, are not.
-    pub fn shows_request(&self, id: OperationId) -> bool {
-        let returned = || {
-            Some(
-                self.session
-                    .operations()
-                    .get(id.0.checked_sub(1)? as usize)?
-                    .returned
-                    .as_ref()?
-                    .0,
-            )
+    /// Returns whether a request is listed. Those of a script's setup are not. Nor is a response from before a lesson's
+    /// step once another action has followed it, since it may no longer match the cluster.
+    pub fn shows_request(&self, request: &RequestRow) -> bool {
+        let setup_operations = self.script.as_ref().map_or(0, |it| it.setup_operations);
+        let is_outdated = || {
+            let (end, step_start) = request.ended_at.zip(self.lesson_step_start)?;
+            let last_action = self.session.last_action()?;
+            Some(end <= step_start.min(last_action.time))
         };
-        self.script
-            .as_ref()
-            .is_none_or(|it| id.0 > it.setup_operations)
-            && self
-                .requests_since
-                .is_none_or(|start| returned().is_none_or(|at| at > start))
+        request.operation.0 > setup_operations && is_outdated() != Some(true)
     }
 
     /// Returns the status line.
@@ -185,9 +176,7 @@ impl Player {
                 script.is_none() && self.policy.clients.len() > 1,
             )
         });
-        let latest = latest
-            .filter(|it| self.shows_request(it.operation))
-            .collect();
+        let latest = latest.filter(|it| self.shows_request(it)).collect();
         self.models.latest_requests.set_if_changed(latest);
         self.models.key_replication.set_if_changed(state);
         self.models.predicted_events = match ahead_us {

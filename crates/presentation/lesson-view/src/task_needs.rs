@@ -12,6 +12,8 @@ pub struct TaskNeeds {
     pub console: bool,
     /// The button that partitions and heals the network.
     pub network: bool,
+    /// The button that stalls and resumes a member's disk.
+    pub disk: bool,
 }
 
 impl TaskNeeds {
@@ -29,6 +31,7 @@ impl TaskNeeds {
             console: !actions().all(is_on_diagram) || guide.step().texts().any(may_refer_to_console),
             // A puzzle's controls must not give its solution away.
             network: guide.is_puzzle() || actions().any(changes_network),
+            disk: !guide.is_puzzle() && actions().any(|it| matches!(it, Action::StallDisk { .. })),
         })
     }
 }

@@ -72,6 +72,7 @@ impl LessonRoute {
             state.step_mentions_ui_part(UiPart::Futures) && !state.is_exploring(&page.player);
         let has_console = shows_input_panel(page, UiPart::Console);
         let needs = state.task_needs();
+        let has_optional_console = has_console && needs.is_some_and(|it| !it.console);
         // The text after a task may suggest a command.
         let is_done = matches!(state.phase(), Some(StepPhase::Done { .. }));
         // Next to the Kubernetes demo or the write form, the console is secondary and gets less space.
@@ -82,8 +83,8 @@ impl LessonRoute {
             needs
                 .is_some_and(|it| it.network)
                 .then_some("needs-network"),
-            (has_console && !is_done && needs.is_some_and(|it| !it.console))
-                .then_some("unused-console"),
+            has_optional_console.then_some("optional-console"),
+            (has_optional_console && !is_done).then_some("unused-console"),
             state
                 .guide()
                 .is_some_and(Guide::is_puzzle)

@@ -3,6 +3,7 @@
 use super::lesson::lesson_page;
 use super::quiz_result::{course, course_page};
 use super::*;
+use crate::cluster::Action;
 use crate::lessons::StepPhase;
 use crate::ui::tools::lesson::Message as Lesson;
 
@@ -80,6 +81,35 @@ fn serializable_read_is_a_button_only_in_the_tasks_that_need_it() {
 }
 
 #[test]
+fn card_stalls_and_resumes_a_disk_only_in_the_task_that_needs_it() {
+    for (name, step, has_button) in [
+        ("slow-disks", 3, true),
+        ("slow-disks", 2, false),
+        ("read-a-log", 4, false),
+    ] {
+        let mut page = lesson_page(name);
+        page.send(Lesson::GoToStep(step));
+        let member = page.leader_id();
+        page.click_members(&[member.0]);
+        assert_eq!(
+            page.text(".detail-card").contains("Stall disk"),
+            has_button,
+            "{name}"
+        );
+        page.player
+            .session
+            .act(Action::StallDisk { member })
+            .unwrap();
+        page.refresh();
+        assert_eq!(
+            page.text(".detail-card").contains("Resume disk"),
+            has_button,
+            "{name}"
+        );
+    }
+}
+
+#[test]
 fn task_marks_the_panels_that_a_phone_can_do_without() {
     for (name, step, has_unused_console, needs_network) in [
         ("pods", 4, true, false),
@@ -96,6 +126,47 @@ fn task_marks_the_panels_that_a_phone_can_do_without() {
             classes.contains("needs-network"),
         );
         assert_eq!(actual, (has_unused_console, needs_network), "{name}");
+        assert_eq!(classes.contains("optional-console"), has_unused_console);
+    }
+}
+
+#[test]
+fn step_hides_requests_that_a_later_action_has_outdated() {
+    const B: ClientId = ClientId(1);
+    for (name, step, clients) in [
+        // A member has been removed, and then the leader has crashed.
+        ("how-many-may-fail", 2, &[][..]),
+        ("old-reads", 0, &[A]),
+        ("old-reads", 1, &[B]),
+        ("old-reads", usize::MAX, &[B]),
+        // The status line is about this client's read.
+        ("old-reads", 2, &[B]),
+        ("two-writers", 1, &[A, B]),
+        // The text is about the request that has just timed out.
+        ("true-or-false", 4, &[A]),
+    ] {
+        let mut page = lesson_page(name);
+        page.send(Lesson::GoToStep(step));
+        let shown = page.player.latest_requests().iter().map(|it| it.client);
+        assert_eq!(shown.collect::<Vec<_>>(), clients, "{name} {step}");
+    }
+}
+
+#[test]
+fn action_of_a_step_outdates_only_the_responses_of_earlier_steps() {
+    for (name, step, after) in [
+        // The scheduler that has lost power disappears when the other one writes.
+        ("leases-and-watches", 1, &[ClientId(1)][..]),
+        // The response arrives during the step, before a restart.
+        ("when-certain", 1, &[A]),
+    ] {
+        let mut page = lesson_page(name);
+        page.send(Lesson::GoToStep(step));
+        assert_eq!(page.player.latest_requests()[0].client, A);
+        page.send(Lesson::Answer(0));
+        page.send(Lesson::SkipPlayback);
+        let shown = page.player.latest_requests().iter().map(|it| it.client);
+        assert_eq!(shown.collect::<Vec<_>>(), after, "{name}");
     }
 }
 
@@ -114,6 +185,53 @@ fn task_hides_requests_that_a_later_action_has_outdated() {
     page.send(Navigation::Press(Control::Send(A, ClientCommand::Write)));
     page.advance(100_000);
     assert_eq!(page.dom().count(".requests li"), 1);
+}
+
+#[test]
+fn client_card_without_room_for_the_key_names_the_write() {
+    let mut page = lesson_page("keys");
+    page.send(Lesson::GoToStep(2));
+    assert_eq!(page.text(".client-result"), "Write Pending: ✓ OK");
+}
+
+#[test]
+fn client_card_shows_no_result_while_the_next_command_connects() {
+    let mut page = lesson_page("how-many-may-fail");
+    page.send(Lesson::GoToStep(3));
+    page.send(Lesson::Next);
+    let mut texts = Vec::new();
+    while page.phase() == Some(StepPhase::Playing) {
+        texts.extend(page.dom().texts(".client-result"));
+        page.frame_after(100_000);
+    }
+    texts.retain(|it| !it.ends_with("OK"));
+    texts.dedup();
+    assert_eq!(
+        texts,
+        ["running etcdctl", "remove member: Waiting…"].repeat(2)
+    );
+}
+
+#[test]
+fn trying_the_suggested_command_is_not_exploring() {
+    let mut page = lesson_page("talk-to-etcd");
+    page.send(Lesson::GoToStep(5));
+    page.run_command("ETCDCTL_API=2 etcdctl get /registry/pods/default/web");
+    page.run_command("etcdctl get name");
+    page.advance(100_000);
+    assert!(page.tools.lesson.is_exploring(&page.player));
+    assert!(!page.dom().has(".exploring") && page.dom().has("#lesson-next.primary"));
+}
+
+#[test]
+fn conflicting_logs_shows_only_the_refusals_that_it_discusses() {
+    let mut page = lesson_page("different-logs");
+    assert!(!page.text(".logs-view").contains("denies"));
+    page.send(Lesson::GoToStep(1));
+    page.send(Lesson::Answer(0));
+    assert!(!page.text(".logs-view").contains("denies"));
+    page.send(Lesson::SkipPlayback);
+    assert_eq!(page.text(".logs-view").matches("denies infra1").count(), 3);
 }
 
 #[test]

@@ -1,5 +1,6 @@
 //! Decides whether a selection opens a card, and places the card on the stage or beside it.
 
+use crate::cluster::Action;
 use crate::ui::browser::media_matches;
 use crate::ui::components::button;
 use crate::ui::layout;
@@ -82,6 +83,7 @@ pub fn view_card(page: &Page) -> Option<Html> {
             if let (RouteId::Workbench, Some(CommandTarget::Member(id))) = (page.route.id(), page.tools.cards.target()) {
                 {chunks::workbench::view_remove_button(page, id)}
             }
+            {view_disk_button(page).unwrap_or_default()}
             // A task may need a fault that only the inspector has.
             if has_inspector(page) || lesson.guide().is_some_and(|it| it.task().is_some()) {
                 {button("btn", tr!("command.more"), Navigation::OpenView(ViewId::Selected))}
@@ -89,4 +91,20 @@ pub fn view_card(page: &Page) -> Option<Html> {
         </>
     };
     cards::view(&page.tools.cards, &page.player, more)
+}
+
+/// Renders the button that stalls or resumes the disk of the card's member, if the lesson's task needs it.
+fn view_disk_button(page: &Page) -> Option<Html> {
+    page.tools.lesson.task_needs().filter(|it| it.disk)?;
+    let CommandTarget::Member(member) = page.tools.cards.target()? else {
+        return None;
+    };
+    let (label, action) = if page.player.frame().member(member)?.machine.disk_stalled {
+        (tr!("command.resume-disk"), Action::ResumeDisk { member })
+    } else {
+        (tr!("card.stall-disk"), Action::StallDisk { member })
+    };
+    let is_possible = page.player.permissions.permits_action(&action)
+        && page.player.session.world().check(&action).is_ok();
+    is_possible.then(|| button("btn", label, cards::Message::Act(Box::new(action))))
 }

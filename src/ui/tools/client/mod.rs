@@ -157,7 +157,7 @@ impl Tool for State {
     fn refresh(&mut self, player: &Player) {
         self.settings.rewind_to(&player.session);
         self.refresh_requests(player);
-        self.rows.retain(|it| player.shows_request(it.operation));
+        self.rows.retain(|it| player.shows_request(it));
         if player.script.is_some() {
             self.follow_script(player);
         }

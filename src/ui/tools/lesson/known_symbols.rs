@@ -84,6 +84,7 @@ fn is_visible(symbol: LegendSymbol, session: &Session, parts: &[UiPart]) -> bool
         LegendSymbol::Value
         | LegendSymbol::Meter
         | LegendSymbol::Alive
+        | LegendSymbol::LostMessage
         | LegendSymbol::Unsynced
         | LegendSymbol::NoOp => false,
         LegendSymbol::Committed | LegendSymbol::Stored => {

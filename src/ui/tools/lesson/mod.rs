@@ -237,6 +237,8 @@ impl Tool for State {
     fn refresh(&mut self, player: &Player) {
         self.dismiss_outdated_notice(player);
         let (is_rewinding, has_taught_roles) = (self.is_rewinding(), self.has_taught_roles());
+        let suggests_command =
+            self.phase() == Some(StepPhase::Reading) && self.step_mentions_ui_part(UiPart::Console);
         let Some(open) = &mut self.open_lesson else {
             self.step_view_model = None;
             return self.highlights.set_if_changed(Highlights::default());
@@ -265,8 +267,9 @@ impl Tool for State {
             open.furthest_seen_position,
             position,
         );
-        // A puzzle needs no exploring notice, because its *Start again* button leads back.
-        page.is_exploring &= !guide.is_puzzle() && !is_rewinding;
+        // A puzzle needs no exploring notice, because its *Start again* button leads back. A student who tries
+        // a suggested command is following the lesson.
+        page.is_exploring &= !guide.is_puzzle() && !is_rewinding && !suggests_command;
         self.step_view_model = Some(page);
         self.highlights.set_if_changed(highlights);
         if !is_rewinding {

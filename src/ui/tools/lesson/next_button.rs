@@ -158,7 +158,7 @@ fn shrink_diagram_for_quiz(is_asking: bool) {
 
 /// Scrolls the lesson text after a focus change; `focused` is the CSS selector of the newly focused element. If a quiz
 /// question has been answered, shows the question and its feedback, preferring the feedback if both don't fit.
-/// Otherwise scrolls to the start of the text.
+/// Until there is feedback, keeps the chosen answer in view. Otherwise scrolls to the start of the text.
 pub fn scroll_lesson_text(focused: &str) {
     if !["#lesson-question", "#lesson-words", "#lesson-next"].contains(&focused) {
         return;
@@ -169,9 +169,10 @@ pub fn scroll_lesson_text(focused: &str) {
     let rect = |selector| query_selector(selector).map(|found| found.get_bounding_client_rect());
     let (top, bottom) = (text.get_bounding_client_rect().top(), text.client_height());
     let replied = rect(".lesson-question").zip(rect(".choice-reply"));
-    let down = replied.map_or(0.0, |(question, reply)| {
-        let from = f64::from(text.scroll_top()) - top;
-        let scroll_for = |edge: f64| edge + from - f64::from(bottom);
+    let from = f64::from(text.scroll_top()) - top;
+    let scroll_for = |edge: f64| edge + from - f64::from(bottom);
+    let chosen = rect(".choice.chosen").map_or(0.0, |it| scroll_for(it.bottom()));
+    let down = replied.map_or(chosen, |(question, reply)| {
         // The outcome of a decision or the right answer may be below the feedback, and must not push it out of view.
         let outcome = rect(".consequence")
             .or_else(|| rect(".choice[data-right=true]"))

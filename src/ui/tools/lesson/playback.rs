@@ -132,9 +132,10 @@ impl State {
             player.emit(Effect::SessionReplaced);
         }
         let guide = &open.guide;
-        let is_earlier = |it: &RecordedAction| it.step <= guide.played_step().from.step;
-        let last_action = player.session.past_actions().find(is_earlier);
-        player.requests_since = guide.task().and(last_action).map(|it| it.time);
+        player.lesson_step_start = Some(match guide.phase() {
+            StepPhase::Finished => guide.played_step().end.time,
+            _ => guide.played_step().from.time,
+        });
         player.status_filter = None;
         if let Some(&vocabulary) = open.vocabulary.get(guide.step_index()) {
             player.status_filter = Some(Rc::new(move |it| vocabulary.restrict(it)));

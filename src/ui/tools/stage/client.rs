@@ -86,6 +86,8 @@ impl ClientProps {
         let text = match (client.load, &self.request) {
             _ if client.paused => tr!("client.paused").to_owned(),
             (Some(rate), _) => tr!("client.rate", rate = rate),
+            // While a command connects, the latest response belongs to the previous command.
+            _ if client.busy && client.pending == 0 => tr!("client.running").to_owned(),
             (None, Some(request)) => return self.describe(request, columns),
             (None, None) => tr!("client.idle").to_owned(),
         };
@@ -107,10 +109,12 @@ impl ClientProps {
         // A write's value, a read's shortened key or another request's first word says more than a fragment.
         let value = request.assignment.as_ref().map(|it| &it.1[..]);
         let short = value.or(subject.split(' ').next()).unwrap_or_default();
-        let read = request
-            .read()
-            .map(|it| tr!("playground.read-key", key = truncate_key(&it.key, 6)));
-        let fitting = [&subject[..], read.as_deref().unwrap_or(short), short]
+        // Without its verb, a value such as `Pending` looks like the request's state.
+        let with_verb = match request.read() {
+            Some(read) => Some(tr!("playground.read-key", key = truncate_key(&read.key, 6))),
+            None => value.map(|value| tr!("playground.write-value", value = value)),
+        };
+        let fitting = [&subject[..], with_verb.as_deref().unwrap_or(short), short]
             .into_iter()
             .find(|it| display_width(it) <= room);
         (

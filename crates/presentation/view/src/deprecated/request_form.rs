@@ -27,6 +27,7 @@ impl RequestRow {
             operation: header.operation,
             client: header.client,
             via: header.via,
+            ended_at: None,
             sent_at: header.sent_at,
             command: write.map_or_else(|| format!("get {}", header.key), WriteView::command),
             assignment: put.map(|it| (it.key.clone(), it.value.clone())),

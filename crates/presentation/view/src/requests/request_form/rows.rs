@@ -30,6 +30,9 @@ pub struct RequestRow {
     /// The member that the client sent the request to.
     pub via: NodeId,
     pub sent_at: SimTime,
+    /// The time at which the client got its response or gave up.
+    #[doc(hidden)]
+    pub ended_at: Option<SimTime>,
     /// The request, such as `name = ann` or `get name`.
     pub command: String,
     /// The key and the value of a put without options.
@@ -88,6 +91,7 @@ impl RequestRow {
             client: operation.client,
             via: operation.member,
             sent_at: operation.called,
+            ended_at: operation.returned.as_ref().map(|it| it.0),
             command: match (&assignment, &read) {
                 (Some((key, value)), _) => format!("{key} = {value}"),
                 (_, Some(read)) => format!("get {}", read.key),
