@@ -156,6 +156,76 @@ pageTest('on a phone, a task has neither a console nor a partition button that i
   for (const one of unused) await expect(one).toBeVisible();
 });
 
+pageTest('on a low phone, the picture gets the room of the unused console, and keeps its size', { ...BLANK, ...PHONE, width: 460, height: 560 }, async (page) => {
+  await openLesson(page, 'pods&step=5');
+  const height = () => page.locator('.stagewrap').evaluate((one) => one.clientHeight);
+  const before = await height();
+  expect(before).toBeGreaterThan(0.4 * 560);
+  await page.getByRole('button', { name: 'Restart infra2' }).click({ force: true });
+  await advanceUntil(page, '.seen');
+  await expect(page.locator('#console-line')).toBeInViewport({ ratio: 1 });
+  await expect(page.locator('.lesson-say')).toBeHidden();
+  await expect.poll(height).toBe(before);
+});
+
+pageTest('on a phone, the keys and the files of the backup lesson fit without scrolling', { ...BLANK, ...PHONE }, async (page) => {
+  await openLesson(page, 'backup-and-restore&step=2');
+  await page.locator('#lesson-next').click();
+  await advanceUntil(page, '.stored', 'Lima');
+  await expect(page.locator('.files tr').last()).toBeInViewport({ ratio: 0.99 });
+});
+
+pageTest('on a phone, the task about a stalled disk is solved without leaving the lesson', { ...BLANK, ...PHONE }, async (page) => {
+  await openLesson(page, 'slow-disks&step=4');
+  await page.locator('.stage .member[data-role=leader]').press('Enter');
+  await page.getByRole('button', { name: 'Stall disk' }).click();
+  await page.locator('.client-form .primary').click();
+  await advanceUntil(page, '.seen', 'sends no heartbeats');
+});
+
+pageTest('the chosen answer stays in view during playback, and so does its feedback on a slow device', { ...BLANK, ...PHONE }, async (page) => {
+  await openLesson(page, 'slow-disks&step=3');
+  await page.locator('button.choice').last().click();
+  await expect(page.locator('.choice.chosen')).toBeInViewport({ ratio: 0.99 });
+  // Yew interrupts a render after 16 ms of `Date.now`. Each rate interrupts it at other points.
+  for (let round = 0; round < 16; round += 1) {
+    await page.evaluate((rate) => {
+      let now = Date.now();
+      Date.now = () => now += rate;
+    }, 2 + (round % 4));
+    await advanceUntil(page, '.choice-reply');
+    await expect(page.locator('.choice-reply')).toBeInViewport({ ratio: 0.99 });
+    await page.locator('#lesson-back').click();
+    await page.locator('button.choice').last().click();
+  }
+});
+
+pageTest('feedback that names entry 2 does not highlight the lost entry at that index', BLANK, async (page) => {
+  for (const choice of [0, 1, 2]) {
+    await openLesson(page, 'stored-is-not-committed&step=3');
+    await page.locator('button.choice').nth(choice).click();
+    await advanceUntil(page, '.choice-reply');
+    await expect(page.locator('.logs-view .cell.asked')).toHaveCount(4);
+  }
+});
+
+pageTest('the caption of a small meter has a margin', { ...BLANK, ...PHONE }, async (page) => {
+  await openLesson(page, 'leases-and-watches');
+  await expect(page.locator('.meter-caption')).toHaveText('Committed at 2 of 3');
+  const [caption, card] = await Promise.all(['.meter-caption', '.meter-card'].map((it) => page.locator(it).evaluate((one) => one.getBBox().width)));
+  expect(card - caption).toBeGreaterThan(5);
+});
+
+pageTest('text that names the console highlights its input', { address: '?lesson=talk-to-etcd&step=2' }, async (page) => {
+  const colour = await page.locator('.spoken[data-of=part]').evaluate((one) => getComputedStyle(one).backgroundColor);
+  await expect(page.locator('#console-line')).toHaveCSS('box-shadow', `${colour} 0px 0px 0px 4px`);
+});
+
+pageTest('the legend tells a lost message from a rejection', { address: '?lesson=split-network' }, async (page) => {
+  await page.getByRole('button', { name: 'Legend' }).click();
+  await expect(page.locator('.marks-sheet li', { hasText: 'Lost message' }).locator('.loss path')).not.toHaveCSS('stroke', 'none');
+});
+
 pageTest('the Logs view highlights the entry that the text names', BLANK, async (page) => {
   await openLesson(page, 'stored-is-not-committed');
   const colour = await page.locator('.spoken[data-of=entry]').evaluate((one) => getComputedStyle(one).backgroundColor);
