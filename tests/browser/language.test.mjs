@@ -99,7 +99,7 @@ const same = new RegExp(`^(${[
   'Quorum', 'OK', '\\? Error: .*', 'error reading from server: EOF', // What etcd says.
   'main', 'evento?', 'log', 'Log', 'Logs', 'cluster', 'heartbeat', 'Heartbeat', 'snapshot', 'etcdctl', 'match · next',
   'T\\d+', '[\\d.,]+ (s|ms)', '[\\d/]+×', 'link', 'put .*', 'get .*', 'del .*', '127\\.0.*', 'Ctrl-C', 'ctrl [ZYK]', 'esc', 'space',
-  'home', 'end', 'page (up|down)', 'shift.*', 'infra.*↔.*', 'sync.*', 'Snapshots', 'name', 'joe', 'ann', 'append.*', 'commit \\d+', 'I am .*',
+  'home', 'end', 'page (up|down)', 'shift.*', 'infra.*↔.*', 'sync.*', 'Snapshots', 'name', 'joe', 'ann', 'abc', 'append.*', 'commit \\d+', 'I am .*',
   '[a-z]+(-[a-z]+)+', // The names of rules.
   'Ongaro, raft-dev 2015', 'commit', '(A )?via( (infra|S)\\d)?', 'Script',
 ].join('|')})$`);
