@@ -15,7 +15,6 @@ use crate::facts::sides::{SideState, partition_sides};
 use crate::model::members::{
     leader_node, log_entry, main_cluster_leader, next_to_time_out, running_nodes, term_of,
 };
-use crate::model::operation_lookup::single_key_read;
 use crate::text::wording::labels::lossy_text;
 use quorum_cluster::Member;
 use quorum_raft::rules::Rule;
@@ -371,9 +370,10 @@ impl Facts<'_> {
         let mut shown = ShownKey::default();
         shown.update(self.session);
         let key = shown.get();
-        // The playground's members now show the key that was read.
-        let read = self.recent_requests().next().and_then(single_key_read);
-        if read.is_some_and(|it| it.key != key.as_bytes()) {
+        // After a read of another key, the members show that one.
+        let mut on_stage = ShownKey::default();
+        on_stage.update_with_reads(self.session);
+        if on_stage.get() != key {
             return None;
         }
         let value_at = |id| {
