@@ -224,6 +224,24 @@ fn trying_the_suggested_command_is_not_exploring() {
 }
 
 #[test]
+fn status_line_names_no_other_key_than_the_members_show() {
+    let mut page = lesson_page("talk-to-etcd");
+    page.send(Lesson::GoToStep(5));
+    // The last write is to `name`, the last read is of the Pod's key, and this request is neither.
+    page.run_command("etcdctl member list");
+    page.advance(2_000_000);
+    assert_eq!(
+        page.player.key_replication().key,
+        "/registry/pods/default/web"
+    );
+    let status = page.text(".say");
+    assert!(
+        status.contains("is the leader") && !status.contains("joe"),
+        "{status}"
+    );
+}
+
+#[test]
 fn conflicting_logs_shows_only_the_refusals_that_it_discusses() {
     let mut page = lesson_page("different-logs");
     assert!(!page.text(".logs-view").contains("denies"));
@@ -232,6 +250,19 @@ fn conflicting_logs_shows_only_the_refusals_that_it_discusses() {
     assert!(!page.text(".logs-view").contains("denies"));
     page.send(Lesson::SkipPlayback);
     assert_eq!(page.text(".logs-view").matches("denies infra1").count(), 3);
+}
+
+#[test]
+fn time_stands_still_during_a_question_only_if_a_follower_is_disconnected() {
+    // The first has an isolated member, and the second has two crashed ones.
+    for (step, stands_still) in [(9, true), (5, false)] {
+        let mut page = lesson_page("true-or-false");
+        page.send(Lesson::GoToStep(step));
+        let start = page.player.session.now();
+        (0..20).for_each(|_| page.frame_after(100_000));
+        assert_eq!(page.player.session.now() == start, stands_still, "{step}");
+        assert!(page.tools.lesson.is_asking(&page.player));
+    }
 }
 
 #[test]

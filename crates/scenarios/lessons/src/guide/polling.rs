@@ -2,6 +2,7 @@
 
 use super::{Guide, GuideEvent, StepPhase};
 use crate::play::PlayedStep;
+use quorum_cluster::World;
 use quorum_timeline::Session;
 
 impl Guide {
@@ -35,7 +36,10 @@ impl Guide {
         match self.phase {
             StepPhase::Reading | StepPhase::Asking => {
                 let PlayedStep { from, calm_us, .. } = *self.played_step();
-                let until = from.time.after(calm_us);
+                // The answer plays from the step's start. A timer that had run on would look as if a heartbeat had reset it.
+                let is_still =
+                    self.phase == StepPhase::Asking && has_disconnected_follower(session.world());
+                let until = from.time.after(if is_still { 0 } else { calm_us });
                 // Pause only once: a student who resumes wants to see more.
                 let pauses = !self.has_auto_paused && session.now() > until;
                 if pauses {
@@ -118,4 +122,12 @@ impl Guide {
             demo.update(session, &task.goals, names);
         }
     }
+}
+
+/// Returns whether the cluster has a leader whose heartbeats can't reach some running member.
+fn has_disconnected_follower(world: &World) -> bool {
+    let mut running = world.members().filter(|it| it.server().is_some());
+    world.leader().is_some_and(|leader| {
+        running.any(|it| it.id() != leader.id() && !world.connected(leader.id(), it.id()))
+    })
 }
