@@ -16,6 +16,7 @@ jobs:
           - public-api released documentation
           - clippy-wasm wasm puzzles
           - native chaos-soak narrator-release
+          - clippy-comparison comparison-release
           - browser-soak
           - browser-release
     runs-on: ubuntu-latest

@@ -82,6 +82,15 @@ const rustTests = (...command) => async (stage) => ofCargo(await stage.run(comma
  */
 const narratorRuns = (runs) => rustTests('env', `QUORUM_NARRATOR_RUNS=${runs}`, `QUORUM_NARRATOR_SEED=${firstNarratorSeed}`, 'cargo', 'test', '--tests', 'oracle_accepts');
 
+const compareWithTikv = ['cargo', 'test', '--package', 'quorum-raft', '--features', 'comparison', '--test', 'comparison'];
+
+/**
+ * Returns a suite that compares the Raft core with TiKV's `raft` crate. Its log has the counts.
+ * @param {number} messages
+ * @param {number} runs
+ */
+const comparison = (messages, runs) => rustTests('env', `QUORUM_COMPARED_MESSAGES=${messages}`, `QUORUM_MIXED_RUNS=${runs}`, ...compareWithTikv, '--', '--show-output');
+
 /**
  * @param {string[]} filter
  * @returns {Suite['run']}
@@ -125,6 +134,8 @@ export const suites = [
   { name: 'chaos', lane: 'rust', isDefault: isFull, needs: 'compile', run: check('scripts/chaos', 'some') },
   { name: 'chaos-soak', lane: 'rust', needs: 'compile', run: check('scripts/chaos') },
   { name: 'narrator-soak', lane: 'rust', needs: 'compile', run: narratorRuns(300) },
+  { name: 'clippy-comparison', lane: 'rust', run: rustLints([...compareWithTikv, '--no-run']) },
+  { name: 'comparison', lane: 'rust', run: comparison(100_000, 200) },
   { name: 'documentation', lane: 'rust', run: rustLints(['cargo', 'doc', '--no-deps'], { needsClippy: false }) },
   // Lints the code that exists only for WebAssembly, and checks that the core compiles without the UI.
   { name: 'clippy-wasm', lane: 'rust', run: rustLints(['scripts/cargo-wasm', 'check', '--no-default-features', '--lib', '--bins', '--test', 'wasm', '--test', 'wasm_speed']) },
@@ -138,6 +149,7 @@ export const suites = [
   // Searches for a solution that is shorter than the puzzle's own.
   { name: 'puzzles', lane: 'rust', needs: 'compile', run: check('target/debug/quorum-headless', 'lesson', '--strict', '--quiet', '--search', '2000', 'lessons') },
   { name: 'narrator-release', lane: 'rust', isForRelease: true, needs: 'compile', run: narratorRuns(2_000) },
+  { name: 'comparison-release', lane: 'rust', isForRelease: true, run: comparison(1_000_000, 2_000) },
 
   {
     name: 'format', lane: 'web', isDefault: true,

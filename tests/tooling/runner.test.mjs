@@ -103,8 +103,8 @@ test('every suite runs in a workflow, unless it needs Debian', () => {
   const weekly = readFileSync(path.join(root, '.github/workflows/weekly.yml'), 'utf8').match(/(?<=^ {10}- ).+/gm).flatMap((line) => line.split(' '));
   const list = "import('./scripts/testing/suites.mjs').then(({ suites }) => console.log(suites.filter((one) => !one.isDefault).map((one) => one.name).join()))";
   const others = execFileSync(process.execPath, ['-e', list], { cwd: root, env: { QUORUM_TESTS: 'full' }, encoding: 'utf8' }).trim().split(',');
-  // `native` runs again with new seeds, and `narrator-release` includes the runs of `narrator-soak`.
-  assert.deepEqual([...others, 'native'].toSorted(), ['browser-ci', ...weekly, 'narrator-soak', 'real-etcd', 'other-browsers', 'readme', 'generators'].toSorted());
+  // `native` runs again with new seeds, and the suites for a release include the runs of `narrator-soak` and `comparison`.
+  assert.deepEqual([...others, 'native'].toSorted(), ['browser-ci', ...weekly, 'narrator-soak', 'comparison', 'real-etcd', 'other-browsers', 'readme', 'generators'].toSorted());
 });
 
 test('the soak runs every suite except those for a release', (t) => {
@@ -114,8 +114,8 @@ test('the soak runs every suite except those for a release', (t) => {
   write(folder, 'scripts/testing/suites.mjs', `import { suites as table } from './table.mjs';
     export const isFull = true, suites = table.map((suite) => ({ ...suite, run: () => ({ passed: 1, failed: 0 }) }));`);
   const [soak, release] = ['soak', 'release'].map((level) => run(['scripts/test', level]).output.match(/(?<=^ {2}ok {2})\S+/gm));
-  assert.deepEqual(release.filter((name) => !soak.includes(name)).toSorted(), ['browser-release', 'generators', 'narrator-release', 'other-browsers', 'readme', 'real-etcd']);
-  assert.equal(release.length, soak.length + 6);
+  assert.deepEqual(release.filter((name) => !soak.includes(name)).toSorted(), ['browser-release', 'comparison-release', 'generators', 'narrator-release', 'other-browsers', 'readme', 'real-etcd']);
+  assert.equal(release.length, soak.length + 7);
 });
 
 test('seeds are fixed unless QUORUM_SEED is set, and then a failure says how to repeat it', (t) => {
