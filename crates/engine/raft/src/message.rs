@@ -74,7 +74,8 @@ pub enum Message {
         /// The heartbeat's round number, echoed so that the leader knows which pending reads this response helps to
         /// confirm.
         round: Option<ReadRound>,
-        /// The heartbeat's send time in ticks of the leader's clock, echoed from the heartbeat.
+        /// The heartbeat's send time in ticks of the leader's clock, echoed from the heartbeat. With lease-based reads,
+        /// it is 0 if the heartbeat's term was stale.
         sent_at: u64,
     },
     /// Candidate to voter: a RequestVote request (paper Figure 2).

@@ -173,4 +173,10 @@ behaviour_flags! {
         #[doc(hidden)]
         script_pod_deletion_needs_space,
     }
+    since 8 {
+        /// Returns whether the response to a heartbeat from an earlier term leaves the leader lease unchanged. If `false`,
+        /// it echoes the heartbeat's send time, which can extend the lease of a sender that has restarted and leads again.
+        #[doc(hidden)]
+        stale_heartbeat_extends_no_lease,
+    }
 }

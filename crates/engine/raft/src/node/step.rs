@@ -2,6 +2,7 @@
 
 use super::{Node, RoleState};
 use crate::message::{Envelope, Message, VoteRefusal, VoteVerdict};
+use crate::options::ReadMode;
 use crate::ready::{Event, InvalidMessage, RoleReason};
 use crate::rules::{LogPosition, Rule};
 use crate::types::{Index, NodeId, Term};
@@ -79,10 +80,7 @@ impl Node {
     /// learns that it is out of date.
     fn handle_stale_term(&mut self, from: NodeId, term: Term, message: &Message) {
         match *message {
-            Message::Heartbeat { sent_at, .. } => {
-                let round = None;
-                self.send(from, Message::HeartbeatResponse { round, sent_at });
-            }
+            Message::Heartbeat { sent_at, .. } => self.reject_stale_heartbeat(from, sent_at),
             Message::AppendRequest { prev_index, .. } => self.reject_stale_append(from, prev_index),
             Message::SnapshotRequest { ref snapshot } => {
                 self.reject_stale_append(from, snapshot.index)
@@ -98,6 +96,16 @@ impl Node {
             _ => {}
         }
         self.outbox.emit(Event::StaleMessage { from, term });
+    }
+
+    /// Responds to a stale heartbeat without confirming a read or a lease. The sender may have restarted, with a new
+    /// clock, and may lead the current term by the time that the response arrives.
+    fn reject_stale_heartbeat(&mut self, to: NodeId, sent_at: u64) {
+        // Test: section_6_4_1_heartbeat_from_before_a_restart
+        let omits_time = self.options.read_mode == ReadMode::LeaseBased
+            && self.behaviour.stale_heartbeat_extends_no_lease();
+        let (round, sent_at) = (None, if omits_time { 0 } else { sent_at });
+        self.send(to, Message::HeartbeatResponse { round, sent_at });
     }
 
     fn reject_stale_append(&mut self, to: NodeId, prev_index: Index) {

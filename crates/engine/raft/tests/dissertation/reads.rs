@@ -363,6 +363,50 @@ fn section_6_4_1_advancing_election_timer_respects_lease() {
     }
 }
 
+/// Returns whether member 1 serves a stale read after the response to a heartbeat of its previous process.
+fn serves_stale_read_after_late_heartbeat(edition: u64) -> bool {
+    let mut cluster = Cluster::new(3, lease_options());
+    let follower = cluster.node(2).clone().in_edition(edition);
+    cluster.member(2).node = Some(follower);
+    cluster.elect(1);
+    cluster.tick(29);
+    cluster.node(1).tick(1);
+    cluster.process_ready(id(1));
+    let late = cluster.network.pop_front().expect("a heartbeat at tick 30");
+    assert_eq!(late.to, id(2));
+    cluster.network.clear();
+
+    // Member 1 restarts, so its clock does too. It is elected again, and cut off at its tick 22.
+    cluster.restart(1);
+    (1..=3).for_each(|number| cluster.isolate(&[number]));
+    cluster.tick(10);
+    cluster.heal();
+    cluster.elect(1);
+    cluster.tick(12);
+    (1..=3).for_each(|number| cluster.isolate(&[number]));
+    cluster.tick(8);
+
+    cluster.node(2).step(late);
+    cluster.process_ready(id(2));
+    let response = cluster.network.pop_front().expect("a response");
+    cluster.node(1).step(response);
+    cluster.tick(2);
+    cluster.heal();
+    cluster.isolate(&[1]);
+    cluster.elect(2);
+    cluster.propose(2, "x");
+    cluster.node(1).read_index(7).expect("still acts as leader");
+    cluster.stabilize();
+    let committed = cluster.node(2).commit_index();
+    (cluster.member(1).reads.iter()).any(|read| read.index < committed)
+}
+
+#[test]
+fn section_6_4_1_heartbeat_from_before_a_restart_extends_no_lease() {
+    assert!(!serves_stale_read_after_late_heartbeat(8));
+    assert!(serves_stale_read_after_late_heartbeat(7), "as recorded");
+}
+
 #[test]
 fn section_6_4_1_sole_voter_campaigns_right_after_restart() {
     let mut solo = start_node(disk_with_log(&[1], conf_with_voters(1)), lease_options());

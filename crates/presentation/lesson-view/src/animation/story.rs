@@ -17,11 +17,15 @@ use super::scene::{Change, ClientOutcome, Event, FaqMember, FaqMessage, FaqRole,
 use quorum_cluster::Address;
 use quorum_lessons::Lesson;
 use quorum_script::Failure;
+use quorum_timeline::Saved;
 use quorum_view::MessageShape;
 use quorum_view::internal::client_letter;
 
 /// The row that starts each scene in the output of [`animation_rows`].
 pub const SCENE_HEADER: &str = "0 scene\n";
+
+/// The highest edition in a `link` row. A new edition then outdates only the files whose scenes it changes.
+const LAST_LINK_EDITION: u64 = 7;
 
 /// Runs a lesson's script and returns the text rows that describe its FAQ page animation, one scene per scripted step.
 ///
@@ -38,11 +42,22 @@ pub fn animation_rows(lesson: &Lesson) -> Result<String, Failure> {
             };
             rows += &format!("{ms} {text}\n");
         }
-        if let Some(link) = scene.run_fragment {
+        if let Some(link) = scene
+            .run_fragment
+            .as_deref()
+            .and_then(without_later_edition)
+        {
             rows += &format!("0 link {link}\n");
         }
     }
     Ok(rows)
+}
+
+/// Limits a link's edition to [`LAST_LINK_EDITION`].
+fn without_later_edition(link: &str) -> Option<String> {
+    let mut saved = Saved::from_text(link).ok()?;
+    saved.options.edition = saved.options.edition.min(LAST_LINK_EDITION);
+    saved.to_link().ok()
 }
 
 fn format_change(change: &Change) -> String {
