@@ -8,8 +8,8 @@
 //!
 //! The other crates are internal. Their released items keep working, and they get no new documented ones.
 //!
-//! In all crates, `#[doc(hidden)]` items added after commit 551ebc13 are not offered: they serve Quorum's own crates, and may
-//! change at any time.
+//! In all crates, `#[doc(hidden)]` items serve Quorum's own crates, and may change at any time. The exceptions are
+//! deprecated aliases, and the hidden items that the release of 2027-01-01 had.
 //!
 //! Some enums grow, such as [`cluster::Action`], [`cluster::TraceEventKind`] and [`raft::Message`]: their documentation says so, and your
 //! `match` needs a `_` arm for them.
@@ -24,9 +24,22 @@ pub use quorum_words as words;
 pub use quorum_check as check;
 pub use quorum_cluster as cluster;
 pub use quorum_kv as kv;
+#[cfg(doc)]
 pub use quorum_raft as raft;
 pub use quorum_sim as sim;
 pub use quorum_timeline as timeline;
+
+/// The items of [`quorum_raft`], which has the introduction.
+//
+// That crate has a module named `quorum`. `use quorum::raft::*` would import it, and make this crate's name ambiguous.
+// Here both names mean this crate, whose root therefore has the module's items. The docs show the plain re-export.
+#[cfg(not(doc))]
+pub mod raft {
+    pub use crate as quorum;
+    pub use quorum_raft::*;
+}
+#[cfg(not(doc))]
+pub use quorum_raft::quorum::*;
 
 // crates/console
 pub use quorum_etcdctl as etcdctl;

@@ -74,7 +74,8 @@ function difference(first, second) {
 }
 
 /**
- * Describes each released path that is missing, even if it was hidden, and each new documented path of a crate that is not stable.
+ * Describes each released path that is missing, even if it was hidden, each new documented path of a crate that is not stable,
+ * and each new path that would break a glob import of its module.
  * @param {string} crate
  * @param {Rustdoc | undefined} released `undefined` for a new crate.
  * @param {Rustdoc} current
@@ -85,7 +86,9 @@ export function pathProblems(crate, released, current) {
   const list = (rustdoc, withHidden) => (rustdoc ? publicPaths(rustdoc, { withHidden }) : new Set());
   const removed = difference(list(released, true), list(current, true));
   const added = STABLE_CRATES.has(crate) ? [] : difference(list(current, false), list(released, false));
+  const ambiguous = difference(list(current, true), list(released, true)).filter((path) => /(^|::)quorum$/.test(path));
   return [
+    ...ambiguous.map((path) => `${crate}::${path} is ambiguous with the crate's name after a glob import. Rename it.`),
     ...removed.map((path) => `${crate}::${path} was released. Keep it in the crate's deprecated module.`),
     ...added.map((path) => `${crate}::${path} is new in an internal crate. Make it private, or #[doc(hidden)] if another crate needs it.`),
   ];

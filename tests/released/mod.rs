@@ -6,6 +6,8 @@ mod blocks;
 #[allow(unused_imports, reason = "that they can be imported is the test")]
 mod facade;
 mod forms;
+#[allow(unused_imports, reason = "that they can be imported is the test")]
+mod globs;
 mod homework;
 mod message_keys;
 #[rustfmt::skip]

@@ -52,3 +52,9 @@ test('a missing released path is reported, even a hidden one or a re-export from
   const before = rustdoc('#[doc(hidden)] pub fn old() {} pub use std::fmt::Debug; fn private() {}');
   assert.deepEqual(problems('quorum_raft', before, rustdoc('')), ['Debug was released', 'old() was released']);
 });
+
+test('a new module or type named quorum is reported, even a hidden one', options, () => {
+  const before = rustdoc('pub mod quorum {} pub mod m {}');
+  const after = rustdoc('pub mod quorum {} pub mod m { #[doc(hidden)] pub mod quorum {} pub fn quorum() {} pub mod has_quorum {} }');
+  assert.deepEqual(problems('quorum_raft', before, after), ["m::quorum is ambiguous with the crate's name after a glob import"]);
+});
