@@ -1,6 +1,6 @@
 //! Incident analysis: works out what happened to a real etcd cluster from the server logs of its members.
 //!
-//! This crate is internal. Its released items keep working, except hidden ones added after commit 551ebc13.
+//! This crate is internal. The docs of `quorum` say which items keep working.
 //!
 //! # Pipeline
 //! [`Reader`] takes log files in chunks and extracts etcd's lines: `line_splitter` splits bytes into lines, `envelope`

@@ -10,7 +10,7 @@
 //! `CoreLoad` and `WorldLoad` keep a fixed number of writes in flight at the leader. With one write, each round trip
 //! waits for the previous one; with 64, replication is pipelined.
 //!
-//! This crate is internal. Its released items keep working, except hidden ones added after commit 551ebc13.
+//! This crate is internal. The docs of `quorum` say which items keep working.
 
 mod core;
 mod deprecated;

@@ -1,7 +1,7 @@
 //! A simulated shell with `etcdctl`, `etcdutl`, `etcd` and a minimal `kubectl`. It turns command lines into cluster
 //! requests, and responses into text.
 //!
-//! This crate is internal. Its released items keep working, except hidden ones added after commit 551ebc13.
+//! This crate is internal. The docs of `quorum` say which items keep working.
 //!
 //! The crate does no I/O and has no clock. [`Shell`] takes lines of input. A command that contacts the cluster becomes
 //! a [`Process`], which describes its requests as [`Program`](quorum_cluster::Program)s. The caller runs these in the

@@ -7,7 +7,7 @@
 //! All randomness comes from seeded generators, with a separate stream for each link and each disk ([`rng_stream`]).
 //! Probabilities are integers in parts per million.
 //!
-//! This crate is internal. Its released items keep working, except hidden ones added after commit 551ebc13.
+//! This crate is internal. The docs of `quorum` say which items keep working.
 
 mod clock;
 mod deprecated;

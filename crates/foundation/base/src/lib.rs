@@ -6,7 +6,7 @@
 //! - Localization: [`Phrase`] and [`Localize`].
 //! - Replaying simulation runs that older versions saved: [`Behaviour`].
 //!
-//! This crate is internal. Its released items keep working, except hidden ones added after commit 551ebc13.
+//! This crate is internal. The docs of `quorum` say which items keep working.
 
 mod behaviour;
 pub mod calendar;

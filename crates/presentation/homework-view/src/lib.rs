@@ -3,7 +3,7 @@
 //! `responses` and `links` find the students and their links in pasted text, `gradebook` grades the links against an
 //! `assignment`, `table` arranges the results by student and task, and `tsv` exports them to a spreadsheet.
 //!
-//! This crate is internal. Its released items keep working, except hidden ones added after commit 551ebc13.
+//! This crate is internal. The docs of `quorum` say which items keep working.
 
 mod assignment;
 mod deprecated;

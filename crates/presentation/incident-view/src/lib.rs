@@ -5,7 +5,7 @@
 //! [`RunSummary`], the stage (cluster diagram) from a [`Frame`](quorum_view::Frame). This crate builds both from the
 //! logs. A [`SimTime`] here counts microseconds from the last midnight before the first log line.
 //!
-//! This crate is internal. Its released items keep working, except hidden ones added after commit 551ebc13.
+//! This crate is internal. The docs of `quorum` say which items keep working.
 
 mod axis;
 mod deprecated;

@@ -1,7 +1,7 @@
 //! View models for lessons and FAQ pages: the text of a step, the lesson timeline, the key table, the FAQ animations,
 //! and lints for FAQ entries and glossary terms. `quorum::view` re-exports this crate as `lesson`.
 //!
-//! This crate is internal. Its released items keep working, except hidden ones added after commit 551ebc13.
+//! This crate is internal. The docs of `quorum` say which items keep working.
 
 mod animation;
 mod deprecated;

@@ -1,6 +1,6 @@
 //! View models for the UI: frames, table rows, text, labels and geometry, all as plain data.
 //!
-//! This crate is internal. Its released items keep working, except hidden ones added after commit 551ebc13.
+//! This crate is internal. The docs of `quorum` say which items keep working.
 //!
 //! A [`Scene`] is anything with a time axis that can be drawn, such as a simulation run. Its [`Frame`] has all the data
 //! needed to draw one moment. Data for a single UI panel is in the module named after that panel. Terminology follows

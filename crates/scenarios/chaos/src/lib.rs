@@ -14,7 +14,7 @@
 //!
 //! On native targets, [`Campaign`] runs many seeds in parallel.
 //!
-//! This crate is internal. Its released items keep working, except hidden ones added after commit 551ebc13.
+//! This crate is internal. The docs of `quorum` say which items keep working.
 
 #[cfg(not(target_arch = "wasm32"))]
 mod campaign;
