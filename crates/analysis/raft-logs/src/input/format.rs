@@ -53,7 +53,7 @@ impl LogInput {
     /// Adds detail until no log, such as `1 2 3`, can pass for a header row.
     fn format_clearly(&self, least: Detail, separators: &Separators) -> String {
         let is_clear = |text: &String| {
-            LogInput::parse(text).is_ok_and(|it| {
+            LogInput::parse_plain(text).is_ok_and(|it| {
                 it.logs == self.logs
                     && it.notation.names() == self.notation.names()
                     && it.notation.first_index() == self.notation.first_index()

@@ -46,7 +46,7 @@ const CORNER_WORDS: [&str; 21] = [
     "do",
 ];
 /// The most digits of an index. A `usize` has 32 bits in a browser.
-const MAX_INDEX_DIGITS: usize = 9;
+pub(super) const MAX_INDEX_DIGITS: usize = 9;
 
 pub(super) struct Header {
     /// The position among the rows.

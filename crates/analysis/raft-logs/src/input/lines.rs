@@ -4,6 +4,7 @@ use super::row::{EMPTY_MARKS, is_separator, words};
 use quorum_base::pasted::is_fence;
 
 /// The lines that can hold a row.
+#[derive(Clone)]
 pub(super) struct Lines {
     /// Each line with its number, from 1.
     pub numbered: Vec<(usize, String)>,

@@ -1,14 +1,19 @@
 //! Parses logs as people type or paste them. Input with two plausible meanings gets an error or a warning.
 
+mod entry;
 mod format;
 mod header;
 mod lines;
+mod mask;
+mod pairs;
 mod row;
 
 use crate::analysis::{GivenLogs, LogVerdict};
 use crate::notation::Notation;
-use header::{Header, counts_up, find_header};
+use header::{counts_up, find_header};
 use lines::Lines;
+use mask::{Mask, remove_legend};
+use pairs::{Entries, Reading};
 use quorum_words::tr;
 use row::{Cell, Row, is_member_name, member_number, split_logs};
 
@@ -32,9 +37,21 @@ pub struct LogInput {
     /// The user's names and indexes.
     #[doc(hidden)]
     pub notation: Notation,
-    /// Sentences that say how a header row, numbered entries and remarks were read.
+    /// Sentences that say how a header row, pairs, numbered entries and remarks were read.
     #[doc(hidden)]
     pub notes: Vec<String>,
+    /// Whether a note or the warning is about pairs, or about terms such as `T2`.
+    #[doc(hidden)]
+    pub has_entry_note: bool,
+}
+
+/// The rows of the input, as a header row and between 1 and 9 logs.
+struct Table<'a> {
+    lines: &'a Lines,
+    header_row: Option<Row<'a>>,
+    /// The first index of the header row, if it has indexes.
+    header_index: Option<usize>,
+    logs: Vec<Log<'a>>,
 }
 
 struct Log<'a> {
@@ -48,6 +65,8 @@ type LineError = (usize, String);
 impl LogInput {
     /// Parses one log per line. A `/` separates logs too. A header row gives the first index.
     ///
+    /// Entries may be pairs such as `(3,2)` or terms such as `T2`, unless the text is also valid as plain terms.
+    ///
     /// # Errors
     /// Returns a message in the current language that says what to change.
     pub fn parse(text: &str) -> Result<LogInput, String> {
@@ -58,24 +77,90 @@ impl LogInput {
                 entries = MAX_ENTRIES
             ));
         }
-        let lines = Lines::new(text);
-        let with_line = |(line, error): LineError| {
-            if lines.numbered.len() > 1 {
-                tr!("given.error.line", line = line, error = error)
-            } else {
-                error
-            }
+        let plain = LogInput::parse_plain(text);
+        let (text, order) = remove_legend(text);
+        let typed = Lines::new(&text);
+        let Some(mask) = Mask::new(&typed, order) else {
+            return plain;
         };
-        let mut rows = split_rows(&lines).map_err(with_line)?;
-        let header = find_header(&rows, lines.has_table_heading).map_err(with_line)?;
-        let header_row = header.as_ref().map(|it| rows.remove(it.position));
-        let (mut logs, first_index) = parse_logs(rows, header.as_ref()).map_err(with_line)?;
-        match logs.len() {
-            0 => return Err(tr!("given.error.empty").to_owned()),
-            1..=MAX_MEMBERS => {}
-            n => return Err(tr!("given.error.members", n = n, most = MAX_MEMBERS)),
+        let table = Table::new(&mask.lines, Some(&mask));
+        // Scripts and links depend on the plain reading, so it wins wherever it is valid.
+        let Ok(mut input) = plain else {
+            return table?.read_masked(&mask);
+        };
+        let entries = table.and_then(|it| it.entries(&mask));
+        if let Some(warning) = entries.ok().and_then(|it| it.warning_for_plain_reading()) {
+            (input.warning, input.has_entry_note) = (Some(warning), true);
         }
-        let may_hide_header = header.is_none()
+        Ok(input)
+    }
+
+    /// Parses logs whose entries are plain terms.
+    pub(crate) fn parse_plain(text: &str) -> Result<LogInput, String> {
+        Table::new(&Lines::new(text), None)?.into_input(None)
+    }
+
+    /// Decides whether the logs are possible, and finds the assumptions on which that depends.
+    #[doc(hidden)]
+    pub fn verdict(&self) -> LogVerdict {
+        let shared = &self.logs.rows[0][..self.notation.earlier_entries()];
+        LogVerdict::new(&self.logs, shared, MAX_MEMBERS)
+    }
+}
+
+impl<'a> Table<'a> {
+    fn new(lines: &'a Lines, mask: Option<&'a Mask>) -> Result<Table<'a>, String> {
+        let with_line = |error| describe_error(lines, error);
+        let mut rows = split_rows(lines, mask).map_err(with_line)?;
+        let has_entries =
+            |row: &Row| mask.is_some_and(|it| it.unmask(row.line, row.text) != row.text);
+        let header = find_header(&rows, lines.has_table_heading).map_err(with_line)?;
+        let header = header.filter(|it| !has_entries(&rows[it.position]));
+        let header_row = header.as_ref().map(|it| rows.remove(it.position));
+        let indexes = header.map(|it| it.indexes).unwrap_or_default();
+        let logs = parse_logs(rows, &indexes).map_err(with_line)?;
+        match logs.len() {
+            0 => Err(tr!("given.error.empty").to_owned()),
+            1..=MAX_MEMBERS => Ok(Table {
+                lines,
+                header_row,
+                header_index: indexes.first().copied(),
+                logs,
+            }),
+            n => Err(tr!("given.error.members", n = n, most = MAX_MEMBERS)),
+        }
+    }
+
+    fn entries<'b>(&self, mask: &Mask<'b>) -> Result<Entries<'b>, String> {
+        Entries::new(mask, &self.logs, self.header_index)
+            .map_err(|it| describe_error(self.lines, it))
+    }
+
+    fn read_masked(mut self, mask: &Mask) -> Result<LogInput, String> {
+        let reading = self.entries(mask)?.fill_in(&mut self.logs);
+        let reading = reading.map_err(|it| describe_error(self.lines, it))?;
+        self.into_input(Some(reading))
+    }
+
+    /// Names the members and adds the notes. `reading` is `None` for plain terms.
+    fn into_input(self, reading: Option<Reading>) -> Result<LogInput, String> {
+        let Table {
+            lines,
+            header_row,
+            header_index,
+            mut logs,
+        } = self;
+        let first_index =
+            if remove_dummy_entries(&mut logs).map_err(|it| describe_error(lines, it))? {
+                1
+            } else {
+                reading
+                    .as_ref()
+                    .map(|it| it.first_index)
+                    .or(header_index)
+                    .unwrap_or(1)
+            };
+        let may_hide_header = header_row.is_none()
             && (lines.numbered.len() > 1 || logs.iter().any(|it| it.row.label == "S1"));
         let warning = header_warning(&logs).filter(|_| may_hide_header);
         sort_by_number(&mut logs);
@@ -89,20 +174,27 @@ impl LogInput {
                 log.row.label.clone()
             }
         };
+        let (entry_note, warning) = match reading {
+            Some(reading) => (Some(reading.note), reading.warning),
+            None => (None, warning.or_else(|| joined_digits_warning(&logs))),
+        };
         Ok(LogInput {
             logs: with_earlier_entries(&logs, notation.earlier_entries()),
             labels: (1..).zip(&logs).map(label).collect(),
-            warning: warning.or_else(|| joined_digits_warning(&logs)),
-            notes: reading_notes(header_row.as_ref(), &logs),
+            warning,
+            has_entry_note: entry_note.is_some(),
+            notes: reading_notes(header_row.as_ref(), entry_note, &logs),
             notation,
         })
     }
+}
 
-    /// Decides whether the logs are possible, and finds the assumptions on which that depends.
-    #[doc(hidden)]
-    pub fn verdict(&self) -> LogVerdict {
-        let shared = &self.logs.rows[0][..self.notation.earlier_entries()];
-        LogVerdict::new(&self.logs, shared, MAX_MEMBERS)
+/// Adds the line's number to an error, unless there is only one line.
+fn describe_error(lines: &Lines, (line, error): LineError) -> String {
+    if lines.numbered.len() > 1 {
+        tr!("given.error.line", line = line, error = error)
+    } else {
+        error
     }
 }
 
@@ -118,11 +210,11 @@ fn quote_row(row: &Row) -> String {
     quote(row.text.trim_matches(row::is_separator))
 }
 
-fn split_rows(lines: &Lines) -> Result<Vec<Row<'_>>, LineError> {
+fn split_rows<'a>(lines: &'a Lines, mask: Option<&'a Mask>) -> Result<Vec<Row<'a>>, LineError> {
     let (mut rows, is_only_line) = (Vec::new(), lines.numbered.len() == 1);
     for (line, text) in &lines.numbered {
         for part in split_logs(text, is_only_line).map_err(|error| (*line, error))? {
-            let row = rows.push_mut(Row::split(*line, part));
+            let row = rows.push_mut(Row::split(*line, part, mask));
             // Any further `/` belongs to the remark.
             if !is_only_line && !row.remark.is_empty() {
                 break;
@@ -132,17 +224,12 @@ fn split_rows(lines: &Lines) -> Result<Vec<Row<'_>>, LineError> {
     Ok(rows)
 }
 
-/// Returns the logs, and the index of their first column.
-fn parse_logs<'a>(
-    rows: Vec<Row<'a>>,
-    header: Option<&Header>,
-) -> Result<(Vec<Log<'a>>, usize), LineError> {
-    let indexes = header.map_or(&[][..], |it| &it.indexes);
-    let first_index = indexes.first().copied().unwrap_or(1);
+/// Parses the entries of each row. `indexes` are those of the header row.
+fn parse_logs<'a>(rows: Vec<Row<'a>>, indexes: &[usize]) -> Result<Vec<Log<'a>>, LineError> {
     let mut logs = Vec::new();
     for row in rows {
         let cells = row
-            .parse_cells(first_index == 0)
+            .parse_cells(indexes.first() == Some(&0))
             .map_err(|error| (row.line, error))?;
         if indexes.len() > 1 && cells.len() > indexes.len() {
             let error = tr!("given.error.columns", n = cells.len(), most = indexes.len());
@@ -150,18 +237,22 @@ fn parse_logs<'a>(
         }
         logs.push(Log { row, cells });
     }
-    // Implementations often keep a dummy entry from term 0 at index 0.
+    Ok(logs)
+}
+
+/// Removes the entry from term 0 that implementations often keep at index 0, and returns whether the logs had one.
+fn remove_dummy_entries(logs: &mut [Log]) -> Result<bool, LineError> {
     let has_dummy = |log: &Log| log.cells.first().is_some_and(|it| it.term == 0);
     match logs.iter().find(|it| has_dummy(it)) {
-        None => Ok((logs, first_index)),
+        None => Ok(false),
         Some(log) if !logs.iter().all(has_dummy) => {
             Err((log.row.line, tr!("given.error.zero").to_owned()))
         }
         Some(_) => {
-            for log in &mut logs {
+            for log in logs {
                 log.cells.remove(0);
             }
-            Ok((logs, 1))
+            Ok(true)
         }
     }
 }
@@ -216,7 +307,7 @@ fn check_numbered_entries(logs: &[Log], notation: &Notation) -> Result<(), Strin
     Ok(())
 }
 
-fn reading_notes(header: Option<&Row>, logs: &[Log]) -> Vec<String> {
+fn reading_notes(header: Option<&Row>, entry_note: Option<String>, logs: &[Log]) -> Vec<String> {
     let header = header.map(|it| tr!("given.read.header", row = quote_row(it)));
     let mut cells = logs.iter().flat_map(|it| &it.cells).rev();
     let numbered = cells.find_map(|it| {
@@ -232,7 +323,10 @@ fn reading_notes(header: Option<&Row>, logs: &[Log]) -> Vec<String> {
         .collect();
     let remarks =
         (!remarks.is_empty()).then(|| tr!("given.read.remarks", remarks = remarks.join(", ")));
-    [header, numbered, remarks].into_iter().flatten().collect()
+    [header, entry_note, numbered, remarks]
+        .into_iter()
+        .flatten()
+        .collect()
 }
 
 /// Warns of a log that counts up like a header row: the first, or the only one without a label.

@@ -1,9 +1,10 @@
 //! Splits one row into its label, terms and remark.
 
+use super::mask::Mask;
 use super::{MAX_ENTRIES, quote};
 use quorum_words::tr;
 
-const MAX_TERM: u8 = 99;
+pub(super) const MAX_TERM: u8 = 99;
 const MAX_LABEL_CHARS: usize = 16;
 /// The number of letters that start a remark. Anything shorter, such as `x` or `T2`, may be a mistyped term.
 const MIN_REMARK_LETTERS: usize = 3;
@@ -30,15 +31,18 @@ pub(super) struct Row<'a> {
 /// An entry as it was typed.
 pub(super) struct Cell<'a> {
     pub term: u8,
+    pub word: &'a str,
     /// The whole word, if it numbers the entries of a term, as `3.1` does.
     pub numbered: Option<&'a str>,
 }
 
 impl<'a> Row<'a> {
-    pub fn split(line: usize, text: &'a str) -> Row<'a> {
+    /// Splits `text`. If it is masked, `mask` restores the label and the remark.
+    pub fn split(line: usize, text: &'a str, mask: Option<&'a Mask>) -> Row<'a> {
+        let unmask = |part| mask.map_or(part, |it| it.unmask(line, part));
         let (text, marked_remark) = split_marked_remark(text);
         let (label, rest) = split_label(text.trim_matches(is_separator));
-        let label: String = label
+        let label: String = unmask(label)
             .chars()
             .filter(|c| c.is_alphanumeric() || " -_".contains(*c))
             .take(MAX_LABEL_CHARS)
@@ -50,11 +54,11 @@ impl<'a> Row<'a> {
             text,
             label,
             cells,
-            remark: if remark.is_empty() {
+            remark: unmask(if remark.is_empty() {
                 marked_remark
             } else {
                 remark
-            },
+            }),
         }
     }
 
@@ -267,11 +271,27 @@ fn parse_cell(word: &str, may_be_zero: bool) -> Result<Cell<'_>, String> {
         _ => (word, None),
     };
     match term.parse() {
-        Ok(0) if !may_be_zero => Err(tr!("given.error.zero").to_owned()),
-        Ok(term @ 0..=MAX_TERM) => Ok(Cell { term, numbered }),
+        Ok(term @ 0..=MAX_TERM) => Ok(Cell {
+            term: check_term(term.into(), word, may_be_zero)?,
+            word,
+            numbered,
+        }),
         _ if EMPTY_MARKS.contains(&word) => Err(tr!("given.error.gap").to_owned()),
         _ if is_number(term) => Err(tr!("given.error.term", word = quote(word), most = MAX_TERM)),
         _ => Err(tr!("given.error.word", word = quote(word))),
+    }
+}
+
+/// Checks the range of a term that was typed as `word`.
+pub(super) fn check_term(term: usize, word: &str, may_be_zero: bool) -> Result<u8, String> {
+    match u8::try_from(term) {
+        Ok(0) if !may_be_zero => Err(tr!("given.error.zero").to_owned()),
+        Ok(term @ 0..=MAX_TERM) => Ok(term),
+        _ => Err(tr!(
+            "given.error.high-term",
+            word = quote(word),
+            most = MAX_TERM
+        )),
     }
 }
 

@@ -225,7 +225,7 @@ fn bad_or_ambiguous_input_says_what_to_change() {
         ("1 -2", "“-2” is not a term"),
         ("1.5.1 2", "“1.5.1” is not a term"),
         ("1.1 1.2 / 1.1 1.3", "At index 2, S1 has 1.2 and S2 has 1.3"),
-        ("1:1 2:1", "“2:1” is not a term"),
+        ("1-1 2-1", "“1-1” is not a term"),
         ("Server 1 1 2", "end a label with a colon"),
         ("Figure 7\n1 1", "Line 1: "),
         ("Question 3:\n1 1\n1", "Line 1: "),
@@ -240,7 +240,7 @@ fn bad_or_ambiguous_input_says_what_to_change() {
         ("1 2; 1 2; 1", "ambiguous"),
         ("1,2;1", "ambiguous"),
         ("[1] [1] [2]", "ambiguous"),
-        ("(1,1) (2,1)\n(1,1)", "ambiguous"),
+        ("(1,1,5) (2,1,6)\n(1,1,5)", "ambiguous"),
         ("(1) 1 2\n(2) 1", "ambiguous"),
         (
             "index 1 2 4\n1 1 2",

@@ -1,7 +1,9 @@
+mod advice;
 mod assumptions;
 mod exhaustive;
 mod input;
 mod notation;
+mod pairs;
 mod runs;
 mod verdicts;
 
