@@ -1,6 +1,7 @@
 //! Parses the `start` statement and its options.
 
 use super::super::error::closest_match;
+use super::super::lexer::{TokenKind, tokenize};
 use super::super::syntax::{Start, Statement, StatementKind};
 use super::cursor::{Cursor, ParseResult};
 use super::member_names::maybe_parse_names;
@@ -106,18 +107,45 @@ fn parse_member_count(cursor: &mut Cursor<'_>) -> ParseResult<usize> {
 /// Parses logs such as `1 2 / 1 / -`, and finds a history that produces them.
 fn parse_logs(cursor: &mut Cursor<'_>) -> ParseResult<LogHistory> {
     let first = cursor.token_index();
-    while cursor
-        .peek_word()
-        .is_some_and(|word| !["named", "seed", "with"].contains(&word))
-    {
-        cursor.advance();
-    }
+    skip_logs(cursor);
     if cursor.token_index() == first || cursor.peek_word().is_none() && !cursor.at_end() {
         cursor.record_expected("the terms of each log (1 2 / 1 / -)");
         return Err(cursor.unexpected_token());
     }
     find_history(&cursor.text_since(first))
         .map_err(|message| cursor.error_at(cursor.span_since(first), message))
+}
+
+/// Consumes the tokens up to the next clause. Pairs such as `<1,1>` and `(i=1, t=1)` contain comparison operators.
+fn skip_logs(cursor: &mut Cursor<'_>) {
+    while cursor.peek().is_some_and(|token| match &token.kind {
+        TokenKind::Word(word) => !["named", "seed", "with"].contains(&word.as_str()),
+        kind => matches!(kind, TokenKind::Comparison(_)),
+    }) {
+        cursor.advance();
+    }
+}
+
+impl Statement {
+    /// Says how `start logs` has read pairs, or terms such as `T2`, in the current language. Returns `None` for other
+    /// statements, and for logs that can only be plain terms.
+    #[doc(hidden)]
+    pub fn logs_note(&self) -> Option<String> {
+        let StatementKind::ProduceLogs(_) = self.kind else {
+            return None;
+        };
+        let tokens = tokenize(self.line, &self.text).ok()?;
+        let mut cursor = Cursor::new(self.line, &self.text, &tokens);
+        (cursor.eat_keyword("start") && cursor.eat_keyword("logs")).then_some(())?;
+        let first = cursor.token_index();
+        skip_logs(&mut cursor);
+        let given = LogInput::parse(&cursor.text_since(first)).ok()?;
+        let mut notes = given.notes;
+        notes.extend(given.warning);
+        notes.extend(given.notation.earlier_entries_note(&given.logs));
+        notes.extend(given.notation.run_indexes_note());
+        given.has_entry_note.then(|| notes.join(" "))
+    }
 }
 
 /// Parses logs, and finds a history that produces them.
@@ -128,7 +156,14 @@ fn find_history(source: &str) -> Result<LogHistory, String> {
         return Ok(history);
     }
     let explanation = given.notation.explain(&given.logs, &verdict).join(" ");
-    Err(format!("{}. {explanation}", verdict.heading(&given.logs)))
+    // The logs may be impossible only because of the way in which they were read.
+    let notes = given.notes.iter().chain(&given.warning);
+    let notes = notes.filter(|_| given.has_entry_note);
+    let reading: String = notes.map(|it| it.clone() + " ").collect();
+    Err(format!(
+        "{reading}{}. {explanation}",
+        verdict.heading(&given.logs)
+    ))
 }
 
 /// Parses the version in the option `etcd 3.6`.

@@ -215,12 +215,50 @@ fn script_continues_from_the_given_logs() {
 }
 
 #[test]
+fn start_logs_reads_pairs_and_says_how() {
+    let produce = |logs: &str| {
+        let script = Script::parse(&format!("start logs {logs} seed 2")).unwrap();
+        script.statements.last().unwrap().clone()
+    };
+    for (logs, terms, note) in [
+        (
+            "(1,1) (2,1) / (1,1)",
+            "1 1 / 1",
+            "“(2,1)” is read as the entry at index 2",
+        ),
+        (
+            "<1,1> <1,2> / <1,1>",
+            "1 1 / 1",
+            "“<1,2>” is read as the entry at index 2",
+        ),
+        (
+            "(i=2, t=1) / -",
+            "1 1 / 1",
+            "the same entries before index 2",
+        ),
+        (
+            "T1 T1 / T1",
+            "1 1 / 1",
+            "“T1” is read as an entry from term 1",
+        ),
+        ("S1: [(1,1)]", "1 1", "“(1,1)” is not read as one entry"),
+    ] {
+        let statement = produce(logs);
+        assert_eq!(statement.kind, produce(terms).kind, "{logs}");
+        assert!(statement.logs_note().unwrap().contains(note), "{logs}");
+        assert_eq!(produce(terms).logs_note(), None);
+    }
+    assert_eq!(produce("1 1 (leader) / 1").logs_note(), None);
+}
+
+#[test]
 fn start_logs_reports_bad_logs_and_options() {
     for (text, expected) in [
         ("start logs", "the terms of each log"),
         ("start logs 1 | 1", "the terms of each log"),
         ("start logs 112 / 1", "above the highest term"),
         ("start logs 1 / 2 / 3", "No sequence of elections"),
+        ("start logs (1,1) (2,1)", "“(1,1)” is not read as one entry"),
         ("start logs 1 / 1\ncrash infra3", "infra3"),
     ] {
         let error = Script::parse(text).unwrap_err().render("test");

@@ -57,9 +57,14 @@ const JUST_SENT: Progress = Progress {
 };
 
 impl FactCollector {
-    pub fn observe_given_logs(&mut self, world: &World) {
+    pub fn observe_given_logs(&mut self, world: &World, note: Option<String>) {
         let term = running_nodes(world).map(Node::term).max();
-        self.facts = vec![Fact::GivenLogs(term.unwrap_or_default())];
+        // The block may run on after the statement that brought the note.
+        let note = match self.facts.pop() {
+            Some(Fact::GivenLogs(_, earlier)) => note.or(earlier),
+            _ => note,
+        };
+        self.facts = vec![Fact::GivenLogs(term.unwrap_or_default(), note)];
     }
 
     /// Notes an `elect` statement that had nothing to do.

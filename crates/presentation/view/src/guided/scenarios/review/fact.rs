@@ -6,8 +6,8 @@ use quorum_raft::{Index, NodeId, Term};
 
 #[derive(Clone, PartialEq, Debug)]
 pub(super) enum Fact {
-    /// `start logs` has produced its logs, and left the members in this term.
-    GivenLogs(Term),
+    /// `start logs` has produced its logs, and left the members in this term. The note says how it read any pairs.
+    GivenLogs(Term, Option<String>),
     /// A fault, its end or a snapshot, which the event's usual description covers.
     Event(TraceEvent),
     Crashed(Vec<NodeId>),

@@ -161,8 +161,13 @@ impl Reviewer {
     fn observe(&mut self) {
         let runner = &self.loader.runner;
         let (session, statement) = (runner.session(), runner.latest_statement());
-        if statement.is_some_and(|it| matches!(it.kind, StatementKind::ProduceLogs(_))) {
-            self.facts.observe_given_logs(session.world());
+        if let Some(start) = statement.filter(|it| matches!(it.kind, StatementKind::ProduceLogs(_)))
+        {
+            let note = runner
+                .has_just_finished_statement()
+                .then(|| start.logs_note());
+            self.facts
+                .observe_given_logs(session.world(), note.flatten());
         } else {
             self.facts.is_past_setup = self.number > 0;
             for event in session.trace().iter_from(self.seen_events) {

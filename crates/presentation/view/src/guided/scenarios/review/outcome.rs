@@ -53,7 +53,10 @@ fn sentence(fact: &Fact, session: &Session, names: &Names) -> Option<String> {
     };
     let about_one = |id: &NodeId, detail: Detail<'_>, key: Key| about(&[*id], detail, [key; 2]);
     Some(match fact {
-        Fact::GivenLogs(term) => tr!("review.given-logs", term = term),
+        Fact::GivenLogs(term, None) => tr!("review.given-logs", term = term),
+        Fact::GivenLogs(term, Some(note)) => {
+            format!("{note} {}", tr!("review.given-logs", term = term))
+        }
         Fact::Event(event) => {
             let text = names.plain_text(&names.describe_with_cause(session, event)?.sentence);
             format!("{}.", text.trim_end_matches('.'))

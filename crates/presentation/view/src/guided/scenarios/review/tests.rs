@@ -495,3 +495,19 @@ fn check_sentence(sentence: &str, session: &Session) -> Option<(&'static str, bo
     };
     Some((kind, holds))
 }
+
+#[test]
+fn setup_says_how_pairs_were_read() {
+    for (logs, note) in [
+        (
+            "(1,1) (2,1) / (1,1)",
+            "Setup: “(2,1)” is read as the entry at index 2 from term 1",
+        ),
+        ("S1: [(1,1)]", "Setup: “(1,1)” is not read as one entry."),
+    ] {
+        let steps = outcomes(&format!("start logs {logs}\n# Step\nelect S1"));
+        assert!(steps[0].starts_with(note), "{steps:?}");
+        let steps = outcomes(&format!("start logs {logs}"));
+        assert!(steps[0].contains(&note["Setup".len()..]), "{steps:?}");
+    }
+}
