@@ -13,6 +13,7 @@ mod nesting;
 mod notes;
 mod outlines;
 mod pasted;
+mod plurals;
 mod raft_logs;
 mod recovery;
 mod restore_advice;

@@ -1,5 +1,6 @@
 //! Tests of `quorum-headless raft-logs`.
 
+use crate::support::cli::run_cli;
 use clap::Parser;
 use quorum::headless::{Arguments, execute};
 use serde_json::{Value, json};
@@ -174,4 +175,28 @@ fn json_numbers_members_from_1_and_entries_as_printed() {
             .contains("possible in a cluster of 3"),
         "{answer}"
     );
+}
+
+#[test]
+fn pairs_are_answered_with_a_note() {
+    const NOTE: &str = "“(2,1)” is read as the entry at index 2 from term 1, and so on.\n";
+    let logs = "S1: (1,1) (2,1) (3,2) / S2: (1,1) (2,1) / S3: (1,1)";
+    let (status, out, _) = run(&[], logs);
+    assert_eq!(status, 0);
+    assert!(
+        out.starts_with(&format!("S1: 1 1 2\nS2: 1 1\nS3: 1\n{NOTE}")),
+        "{out}"
+    );
+    assert_eq!(run(&["--json"], logs).2, format!("standard input: {NOTE}"));
+    let script = format!("start logs {logs}\n");
+    let output = run_cli("run --quiet -", &script);
+    assert_eq!(
+        (output.status, output.err),
+        (0, format!("standard input:1: note: {NOTE}"))
+    );
+    let lesson = format!(
+        "---\ntitle: T\nminutes: 1\nlearn: L.\n---\n```quorum\n{script}```\n## Read\nText.\n"
+    );
+    let err = run_cli("lesson -", &lesson).err;
+    assert!(err.contains(&format!(":7: note: {NOTE}")), "{err}");
 }

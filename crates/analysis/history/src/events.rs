@@ -1,5 +1,6 @@
 //! Builds a history by pairing each invocation event with its completion.
 
+use super::plural::count_of;
 use bytes::Bytes;
 use quorum_check::linear::Operation;
 use quorum_check::spec::{Compare, Input, ObservedRecord, Output, Relation, Reply, Span, Target};
@@ -225,10 +226,10 @@ impl History {
     /// Formats the operation counts, for example `120 operations, 3 with an unknown outcome`.
     pub(super) fn describe_operation_counts(&self) -> String {
         let indeterminate = self.operations.iter().filter(|o| o.returned.is_none());
-        let total = self.sources.len();
+        let total = count_of(self.sources.len(), "operation");
         match indeterminate.count() {
-            0 => format!("{total} operations"),
-            indeterminate => format!("{total} operations, {indeterminate} with an unknown outcome"),
+            0 => total,
+            indeterminate => format!("{total}, {indeterminate} with an unknown outcome"),
         }
     }
 

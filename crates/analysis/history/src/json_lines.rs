@@ -4,6 +4,7 @@ use super::events::{
     History, HistoryBuilder, Invocation, ParseError, PendingOperation, cas_input, compare_equals,
     get_input, get_output, observed_value, put_input, range_output, txn_output,
 };
+use super::plural::count_of;
 use bytes::Bytes;
 use quorum_check::spec::{Input, Output, Reply, Span};
 use serde::Deserialize;
@@ -254,8 +255,8 @@ fn parse_txn_outputs(branch: &[Input], results: Value) -> Result<Vec<Output>, St
         Value::Array(results) if results.len() == branch.len() => results,
         _ => {
             return Err(format!(
-                "\"results\" must be a list of {} results",
-                branch.len()
+                "\"results\" must be a list of {}",
+                count_of(branch.len(), "result")
             ));
         }
     };

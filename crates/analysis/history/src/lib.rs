@@ -4,7 +4,7 @@
 //! process. [`read`] parses a text in any supported [`Format`] into a [`History`]. [`report()`] runs the linearizability
 //! checker of `quorum-check` on the history and formats the result. `docs/history.md` describes the formats.
 //!
-//! This crate is internal. Its released items keep working, except hidden ones added after commit 551ebc13.
+//! This crate is internal. The docs of `quorum` say which items keep working.
 
 mod deprecated;
 mod edn;
@@ -15,6 +15,7 @@ mod initial;
 mod jepsen;
 mod jepsen_text;
 mod json_lines;
+mod plural;
 mod report;
 mod versions;
 

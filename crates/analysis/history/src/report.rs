@@ -2,6 +2,7 @@
 
 use super::events::History;
 use super::initial::suggest_initial_values;
+use super::plural::count_of;
 use super::versions::{VersionCheck, VersionGap, check_versions};
 use bytes::Bytes;
 use quorum_check::linear::{Contradiction, Verdict, check_linearizable};
@@ -48,7 +49,8 @@ pub fn report(history: &History, budget: u64) -> Report {
         CheckOutcome::Linearizable => format!("linearizable: {size}\n{details}"),
         CheckOutcome::NotLinearizable => format!("not linearizable: {size}\n{details}"),
         CheckOutcome::Unknown => format!(
-            "unknown: {size}; the check needs more than {budget} steps, so try a larger --budget\n"
+            "unknown: {size}; the check needs more than {}, so try a larger --budget\n",
+            count_of(budget, "step")
         ),
     };
     Report { outcome, text }
@@ -101,9 +103,9 @@ fn describe_contradiction(history: &History, contradiction: &Contradiction) -> S
         operations.iter().map(line).collect()
     };
     let mut text = format!(
-        "\nthese operations contradict each other:\n{}\nthe longest valid order up to that point has {} operations{}\n",
+        "\nthese operations contradict each other:\n{}\nthe longest valid order up to that point has {}{}\n",
         lines(operations),
-        longest.len(),
+        count_of(longest.len(), "operation"),
         if longest.is_empty() { "" } else { ":" }
     );
     let omitted = longest.len().saturating_sub(MAX_PRINTED_LINEARIZATION_LEN);

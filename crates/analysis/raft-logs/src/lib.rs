@@ -1,6 +1,6 @@
 //! Answers for a picture of Raft logs: whether it is possible, who can be elected, and which entries survive.
 //!
-//! This crate is internal. Its released items keep working, except hidden ones added after commit 551ebc13.
+//! This crate is internal. The docs of `quorum` say which items keep working.
 //!
 //! | module | job |
 //! |---|---|

@@ -4,6 +4,7 @@
 use super::ExitResult;
 #[cfg(feature = "comparison")]
 use super::comparison::TikvLoad;
+use super::plural::count_of;
 use quorum_benchmark::{CoreLoad, WorldLoad, WorldWork, simulate_minutes};
 use quorum_chaos::Profile;
 use quorum_cluster::{Action, ClientId, Workload, WorldOptions};
@@ -63,7 +64,10 @@ pub(super) fn run(options: &BenchOptions, out: &mut impl Write) -> ExitResult {
     benchmarks.push(tikv_benchmark(5, 1, options.deliveries));
     options.measure_all(out, benchmarks)?;
     let run = |minutes| {
-        let name = format!("run of {minutes} simulated minutes, 20 writes per second");
+        let name = format!(
+            "run of {}, 20 writes per second",
+            count_of(minutes, "simulated minute")
+        );
         Benchmark::new(name, move || vec![("events/s", simulate_minutes(minutes))])
     };
     options.measure_all(out, [1, 10].map(run).into())?;

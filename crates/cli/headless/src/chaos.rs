@@ -1,6 +1,7 @@
 //! `quorum-headless chaos`: runs many randomized simulations with injected faults, and checks safety and liveness.
 
 use super::ExitResult;
+use super::plural::count_of;
 use indicatif::{ProgressBar, ProgressStyle};
 use quorum_chaos::{Campaign, CampaignResults, Case, Finding, Profile};
 use quorum_raft::rules::{Rule, Rules};
@@ -127,9 +128,10 @@ fn print_summary(
     let seconds = elapsed.as_secs_f64().max(1e-9);
     writeln!(
         out,
-        "{profile}, {members} members: {} seeds, {} events in {seconds:.1} s ({:.0} seeds/s, {:.0} events/s), {} failed",
-        results.seeds,
-        results.events,
+        "{profile}, {}: {}, {} in {seconds:.1} s ({:.0} seeds/s, {:.0} events/s), {} failed",
+        count_of(members, "member"),
+        count_of(results.seeds, "seed"),
+        count_of(results.events, "event"),
         results.seeds as f64 / seconds,
         results.events as f64 / seconds,
         results.findings.len(),
@@ -145,11 +147,9 @@ fn print_finding(finding: &Finding, app_url: &str, out: &mut impl Write) -> io::
         return Ok(());
     };
     let faults = &shrunk.story;
-    let (members, actions, end) = (faults.options.members, faults.deeds.len(), &faults.end);
-    writeln!(
-        out,
-        "  shrunk to {members} members, {actions} actions, {end}:"
-    )?;
+    let members = count_of(faults.options.members, "member");
+    let actions = count_of(faults.deeds.len(), "action");
+    writeln!(out, "  shrunk to {members}, {actions}, {}:", faults.end)?;
     for timed in &faults.deeds {
         writeln!(out, "    {}  {:?}", timed.time, timed.action)?;
     }

@@ -1,5 +1,6 @@
 //! `quorum-headless lesson`: lints lesson files by running their steps in the simulator and comparing translations.
 
+use super::plural::count_of;
 use super::{EXIT_BAD_INPUT, ExitResult, display_name, faq_lint, glossary_order, read_text};
 use quorum_base::pasted;
 use quorum_lessons::{self as lessons, Lesson, Link, Lint, MAX_LESSON_BYTES};
@@ -139,6 +140,11 @@ fn check_translations(
                 (lessons::check_with_source(&lesson, &text), Some(edition))
             }
         };
+        for statement in &lesson.script.statements {
+            if let Some(note) = statement.logs_note() {
+                writeln!(err, "{name}:{}: note: {note}", statement.line)?;
+            }
+        }
         lints.extend(check_lesson_links(&lesson, path));
         lints.extend(check_step_links(&text, path));
         match &first {
@@ -197,8 +203,8 @@ fn check_shorter_solutions(lesson: &Lesson, text: &str, runs: usize) -> Vec<Lint
         Some(Lint {
             line: lesson.steps[step].line,
             message: format!(
-                "this puzzle can be solved in {} moves, fewer than its script uses: {moves:?}",
-                moves.len()
+                "this puzzle can be solved in {}, fewer than its script uses: {moves:?}",
+                count_of(moves.len(), "move")
             ),
         })
     };

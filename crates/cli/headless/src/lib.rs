@@ -1,6 +1,6 @@
 //! The `quorum-headless` CLI: Quorum without a browser.
 //!
-//! This crate is internal. Its released items keep working, except hidden ones added after commit 551ebc13.
+//! This crate is internal. The docs of `quorum` say which items keep working.
 //!
 //! The binary is a thin wrapper around [`execute`], which takes its streams as arguments so that tests need no
 //! subprocess. Results go to `out` and diagnostics to `err`.
@@ -20,6 +20,7 @@ mod incident;
 mod lesson;
 mod notes;
 mod package;
+mod plural;
 mod raft_logs;
 mod rules;
 mod run;

@@ -1,5 +1,6 @@
 //! `quorum-headless notes`: plays the code blocks of Markdown files, and prints what the editor shows for them.
 
+use super::plural::count_of;
 use super::{EXIT_BAD_INPUT, ExitResult, display_name, read_text};
 use quorum_view::scenarios::{BlockReview, CodeBlock, ScriptProblem, find_code_blocks};
 use std::io::{self, Read, Write};
@@ -56,7 +57,7 @@ pub(super) fn run(
         (totals.errors, "error"),
         (totals.warnings, "warning"),
     ];
-    let counts = counts.map(|(n, noun)| format!("{n} {noun}{}", if n == 1 { "" } else { "s" }));
+    let counts = counts.map(|(n, noun)| count_of(n, noun));
     writeln!(out, "{}", counts.join(", "))?;
     if is_unreadable {
         return Ok(EXIT_BAD_INPUT);

@@ -1,5 +1,6 @@
 //! `quorum-headless package`: exports lessons as a SCORM package for a learning management system (LMS).
 
+use super::plural::count_of;
 use super::{ExitResult, read_text};
 use quorum_base::pasted;
 use quorum_lessons::{
@@ -37,8 +38,11 @@ Exit status:
 
 pub(super) fn run(options: &PackageOptions, out: &mut impl Write) -> ExitResult {
     let size = write_package(options)?;
-    let (name, lessons) = (options.output.display(), options.lessons.len());
-    writeln!(out, "{name}: {lessons} lessons, {size} bytes")?;
+    let (name, lessons) = (
+        options.output.display(),
+        count_of(options.lessons.len(), "lesson"),
+    );
+    writeln!(out, "{name}: {lessons}, {size} bytes")?;
     Ok(0)
 }
 

@@ -23,7 +23,8 @@ Write one line per member, with the term of each entry, or - for an empty log:
   1 2
   -
 
-Labels, a header row of indexes, tables and remarks are accepted too.
+Labels, a header row of indexes, tables and remarks are accepted too, and so are
+entries such as T2 and (index, term) pairs.
 docs/raft-logs.md describes the input and the answers.
 
 Exit status:

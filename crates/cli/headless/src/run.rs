@@ -1,9 +1,12 @@
 //! `quorum-headless run`: runs a `.quorum` script and prints its trace and result.
 
+use super::plural::count_of;
 use super::step_down::StepDowns;
 use super::{ExitResult, TraceLevel, display_name, read_text};
 use quorum_cluster::TraceEventKind;
-use quorum_script::{MAX_SCRIPT_BYTES, Progress, Runner, Script, Verdict, edition_advice};
+use quorum_script::{
+    MAX_SCRIPT_BYTES, Progress, Runner, Script, Statement, Verdict, edition_advice,
+};
 use quorum_sim::SimTime;
 use quorum_timeline::Session;
 use quorum_view::Names;
@@ -57,6 +60,9 @@ pub(super) fn run(
     if let Some(edition) = older {
         writeln!(err, "{}", advice(edition))?;
     }
+    if let Some(note) = script.statements.iter().find_map(Statement::logs_note) {
+        writeln!(err, "{name}:{start_line}: note: {note}")?;
+    }
     let mut printer = TracePrinter {
         out,
         level: if options.quiet {
@@ -104,7 +110,10 @@ impl<W: Write> TracePrinter<'_, W> {
     fn run_script(&mut self, script: Script, session: &mut Session) -> io::Result<Verdict> {
         let (members, seed) = (session.options().members, session.seed());
         let header = json!({ "members": members, "seed": seed });
-        self.print_line(header, format!("{members} members, seed {seed}"))?;
+        self.print_line(
+            header,
+            format!("{}, seed {seed}", count_of(members, "member")),
+        )?;
         self.print_new_events(session)?;
         let mut runner = Runner::new(script);
         loop {
@@ -183,7 +192,11 @@ impl<W: Write> TracePrinter<'_, W> {
             });
             return writeln!(self.out, "{value}");
         }
-        write!(self.out, "{word} after {time} and {steps} steps")?;
+        write!(
+            self.out,
+            "{word} after {time} and {}",
+            count_of(steps, "step")
+        )?;
         if let Some(edition) = older_edition {
             write!(self.out, " in the older edition {edition}")?;
         }
