@@ -84,6 +84,26 @@ for (const size of [laptop, phone]) {
   });
 }
 
+for (const size of [laptop, phone]) {
+  pageTest(`pasted pairs are answered with a note at ${size.width}×${size.height}`, { address: '?logs', ...size }, async (page) => {
+    await page.context().grantPermissions(['clipboard-read', 'clipboard-write']);
+    await page.evaluate((text) => navigator.clipboard.writeText(text), 'S1: (1,1) (2,1) (3,2)\r\nS2: (1,1) (2,1)\r\nS3: (1,1)\r\n');
+    await all(page, '#given-text').clear();
+    await page.keyboard.press('ControlOrMeta+V');
+    await expect(all(page, '#given-hint')).toHaveText('“(2,1)” is read as the entry at index 2 from term 1, and so on.');
+    await expect(page.getByText('These logs are possible')).toBeInViewport();
+    await expectQuery(page, '?logs=1,1,2/1,1/1');
+  });
+}
+
+pageTest('a link that looks like pairs keeps its reading, and the advice changes it', { address: '?logs=S1:[(1,1)]&lang=pt-BR', ...phone }, async (page) => {
+  await expect(all(page, '#given-error')).toContainText('“(1,1)” não é lido como uma só entrada. Se for uma, ponha “(índice, mandato) /”');
+  await expect(all(page, '.given-cell')).toHaveCount(2);
+  await all(page, '#given-text').fill('(índice, mandato) / S1:[(1,1)]');
+  await expect(all(page, '#given-hint')).toContainText('é lido como a entrada no índice 1 do mandato 1');
+  await expect(all(page, '.given-cell')).toHaveCount(1);
+});
+
 pageTest('the playground opens the editor with its own logs', { address: '', ...phone }, async (page) => {
   await all(page, '[data-press="view:logs"]').click();
   await press(page, 'Edit logs');

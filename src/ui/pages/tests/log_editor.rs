@@ -43,6 +43,22 @@ fn play_to_end(page: &mut Page) -> Vec<String> {
 }
 
 #[test]
+fn link_with_pairs_says_how_they_were_read() {
+    let page = editor("(1,1)(2,1)(3,2)/(1,1)", false);
+    assert_contains(
+        &page.text("#given-hint"),
+        "“(3,2)” is read as the entry at index 3",
+    );
+    assert_contains(&query(&page), "logs=1,1,2/1");
+    let page = editor("S1:[(1,1)]", false);
+    assert_contains(
+        &page.text("#given-error"),
+        "“(1,1)” is not read as one entry",
+    );
+    assert_contains(&query(&page), "logs=1,1");
+}
+
+#[test]
 fn answers_follow_the_text() {
     let mut page = editor(FIGURE_8, false);
     let dom = page.dom();

@@ -232,7 +232,9 @@ impl State {
         if logs.trim().is_empty() {
             return self.set_text(DEFAULT_TEXT.to_owned());
         }
-        let text = LogInput::parse(&logs).map_or(logs, |it| it.to_text());
+        // Pairs stay as they are written, because the note on their reading quotes them.
+        let plain = LogInput::parse(&logs).ok().filter(|it| !it.has_entry_note);
+        let text = plain.map_or(logs, |it| it.to_text());
         // The browser's *Back* returns to the text as it was typed.
         if self
             .answers
