@@ -66,6 +66,19 @@ fn true_or_false_has_five_true_and_seven_false_statements() {
 }
 
 #[test]
+fn true_or_false_says_that_etcds_faq_assumes_two_sides() {
+    for (language, expected) in [
+        (Language::English, "assumes two sides"),
+        (Language::Portuguese, "supõe dois lados"),
+    ] {
+        for choice in &true_or_false_questions(language)[11].choices {
+            let mut spans = choice.reply.spans();
+            assert!(spans.any(|it| it.text.contains("FAQ") && it.text.contains(expected)));
+        }
+    }
+}
+
+#[test]
 fn true_or_false_ends_each_demonstration_with_an_assertion() {
     let source = true_or_false_source(Language::English);
     for step in source.split("\n## ").skip(1) {
