@@ -1,5 +1,6 @@
 // The options of the MiniSearch index. The build and the browser must use the same ones.
 
+import { splitIdentifiers } from './identifiers.js';
 import { analyzer } from './terms.js';
 
 /** The indexed fields of a document, and the weight of a match in each. */
@@ -9,7 +10,7 @@ export const FIELD_BOOSTS = { title: 3, keywords: 2, summary: 1.5, text: 1, hidd
  * Returns the parts of names such as `AppendEntries`, so that "append entries" finds them too.
  * @param {string} text
  */
-const camelCaseParts = (text) => (text.match(/\w*[a-z][A-Z]\w*/g) ?? []).join(' ').replace(/([a-z])([A-Z])/g, '$1 $2');
+const camelCaseParts = (text) => splitIdentifiers((text.match(/\w*[a-z][A-Z]\w*/g) ?? []).join(' '));
 
 /** @param {string} language A language tag. */
 export function indexOptions(language) {

@@ -11,6 +11,8 @@ import { analyzer } from './terms.js';
 const MIN_FUZZY_LENGTH = 6;
 /** The length from which the last word of a query also matches longer words, although it is a word itself. */
 const MIN_PREFIX_LENGTH = 3;
+/** The longest ending that is cut off an unfinished word, and the shortest stem that may remain. */
+const [MAX_ENDING_LENGTH, MIN_STEM_LENGTH] = [6, 5];
 
 /** @typedef {{ matches: Match[], isKnown: boolean }} Lookup Unless the word is known, the matches are those of a correction. */
 
@@ -39,6 +41,9 @@ export function createLookup({ index: serialized, language }) {
       yield find([stem], { fuzzy: stem.length > 8 ? 2 : 1 });
       for (let i = 1; i < word.length; i++) yield find([term(word.slice(0, i - 1) + word[i] + word[i - 1] + word.slice(i + 1))]);
     }
+    // A longer unfinished ending, as in "availabili".
+    const longestCut = isLast ? Math.min(MAX_ENDING_LENGTH, word.length - MIN_STEM_LENGTH) : 0;
+    for (let cut = 3; cut <= longestCut; cut++) yield find([term(word.slice(0, -cut))]);
     // Two words without their hyphen or space, as in "prevote".
     for (let i = 2; i < word.length - 1; i++) {
       const halves = [word.slice(0, i), word.slice(i)].map(term);

@@ -1,12 +1,13 @@
 // Ranks documents for a query. It adds up the scores of the words, rewards phrases, and drops matches that are too weak to be answers.
 
+import { createRespeller, squash } from './identifiers.js';
 import { createLookup } from './lookup.js';
-import { analyzer, words } from './terms.js';
+import { analyzer } from './terms.js';
 
 /** @import { Lookup } from './lookup.js' */
 
 /** @type {Record<SearchKind, number>} Pages that state an answer come before those that only demonstrate one. */
-const KIND_BOOSTS = { glossary: 1, faq: 1, lesson: 1, figure: 1, experiment: 0.8, scenario: 0.7, puzzle: 0.6 };
+const KIND_BOOSTS = { glossary: 1, faq: 1, lesson: 1, figure: 1, tool: 0.8, experiment: 0.8, scenario: 0.7, puzzle: 0.6 };
 /** A query with more terms is a pasted message. It has no typos, and most of its words are irrelevant. */
 const MAX_TYPED_TERMS = 8;
 const MAX_QUERY_LENGTH = 20_000;
@@ -40,12 +41,12 @@ const pairsOf = (terms) => terms.slice(1).map((term, i) => `${terms[i]} ${term}`
 
 /**
  * @param {string} text
- * @param {(word: string) => string} term
+ * @param {ReturnType<typeof analyzer>} analyzer
  * @param {ReturnType<typeof createLookup>} lookUp
  * @returns {Query}
  */
-function readQuery(text, term, lookUp) {
-  const all = words(text.slice(0, MAX_QUERY_LENGTH)).filter((word) => word.length <= MAX_WORD_LENGTH && term(word));
+function readQuery(text, { words, term }, lookUp) {
+  const all = words(text).filter((word) => word.length <= MAX_WORD_LENGTH && term(word));
   const distinct = new Map(all.map((word) => [term(word), word]));
   const isTyped = distinct.size <= MAX_TYPED_TERMS;
   const lookups = new Map([...distinct].map(([key, word]) => [key, lookUp(word, { isTyped, isLast: word === all.at(-1) })]));
@@ -83,6 +84,12 @@ function titleBoost({ title, subject }, query) {
 }
 
 /**
+ * Returns the names of a glossary term or a tool. A query that is one of them gets that document first.
+ * @param {SearchDocument} document
+ */
+const namesOf = ({ kind, title, keywords = [] }) => (kind === 'glossary' || kind === 'tool' ? [title, ...keywords] : []);
+
+/**
  * Scores the documents that have any of the words. In `coverage`, rare words weigh more, and unknown ones most.
  * @param {Lookup[]} lookups
  * @param {number} documentCount
@@ -109,20 +116,26 @@ function sumMatches(lookups, documentCount) {
  * @returns {(query: string) => Hit[]}
  */
 export function createRanker(data) {
-  const [lookUp, { term, terms }] = [createLookup(data), analyzer(data.language)];
+  const [lookUp, analysis] = [createLookup(data), analyzer(data.language)];
+  const { term, terms } = analysis;
+  const isIndexed = (/** @type {string} */ word) => Boolean(term(word)) && lookUp(word, { isTyped: false, isLast: false }).isKnown;
+  const respell = createRespeller(data.documents, isIndexed);
   const entries = data.documents.map((document) => ({
     document,
     title: terms(document.title),
     // A title such as "etcd is a key-value store" defines its subject. A puzzle defines nothing.
     subject: document.kind === 'puzzle' ? [] : terms(document.title.split(/ (?:is an?|é uma?) /)[0]),
     keywords: (document.keywords ?? []).map(terms),
+    names: new Set(namesOf(document).flatMap((name) => [squash(name), ` ${terms(name).join(' ')} `])),
   }));
 
-  return (text) => {
-    const query = readQuery(text, term, lookUp);
+  return (wholeText) => {
+    const text = wholeText.slice(0, MAX_QUERY_LENGTH);
+    const [query, letters] = [readQuery(respell(text), analysis, lookUp), squash(text)];
     const { isTyped, lookups } = query;
     const hits = [...sumMatches(lookups, entries.length)].map(([id, match]) => {
-      const { document, title, keywords } = entries[id];
+      const { document, title, keywords, names } = entries[id];
+      const isNamed = names.has(letters) || names.has(query.line);
       const strengths = keywords.map((keyword) => phraseStrength(keyword, query));
       const strength = Math.max(0, ...strengths);
       const isTerm = document.kind === 'glossary' && phraseStrength(title, query) === title.length;
@@ -132,13 +145,13 @@ export function createRanker(data) {
       const fit = isTyped ? match.coverage ** 1.5 : Math.sqrt(match.coverage) * (strength || 1) ** 2;
       const keywordBoost = isTyped ? 1 + 0.75 * strength / owners : 1;
       const base = match.score * fit * KIND_BOOSTS[document.kind];
-      return { ...match, document, keyword, isTerm, base, score: base * keywordBoost * titleBoost(entries[id], query) };
-    }).toSorted((a, b) => b.score - a.score);
+      return { ...match, document, keyword, isTerm, isNamed, base, score: base * keywordBoost * titleBoost(entries[id], query) };
+    }).toSorted((a, b) => Number(b.isNamed) - Number(a.isNamed) || b.score - a.score);
 
     const minCoverage = isTyped && hits.some((hit) => hit.isTerm) ? MIN_COVERAGE_WITH_TERM : MIN_COVERAGE;
     if (!hits.some((hit) => hit.coverage > minCoverage || hit.keyword)) return [];
     const minScore = MIN_RELATIVE_SCORE * Math.max(...hits.map((hit) => hit.base));
     const pages = hits.map(({ document }) => `${document.kind}/${document.name}`);
-    return hits.filter((hit, i) => hit.base >= minScore && pages.indexOf(pages[i]) === i).slice(0, MAX_RESULTS);
+    return hits.filter((hit, i) => (hit.isNamed || hit.base >= minScore) && pages.indexOf(pages[i]) === i).slice(0, MAX_RESULTS);
   };
 }

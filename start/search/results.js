@@ -23,25 +23,19 @@ export function create(tag, attributes, ...children) {
  */
 
 /**
- * Returns the URL that opens a document. The single file has none for a glossary term.
- * @param {SearchDocument} document
+ * Returns the URL that opens a result. The single file has none for a glossary term.
+ * @param {SearchResult} result
  * @param {Site} site
  * @param {string} language
  * @returns {string | undefined}
  */
-function urlOf({ kind, name, step }, { folder, app, isSingleFile }, language) {
+function urlOf({ document: { kind, name }, appQuery }, { folder, app, isSingleFile }, language) {
   const [code] = language.split('-');
   const file = code === 'en' ? '' : `${code}.html`;
+  if (!isSingleFile && kind === 'glossary') return `${folder}glossary/${file}#${name}`;
+  if (!isSingleFile && kind === 'faq') return `${folder}questions/${name}/${file}`;
   // The app doesn't know in which language a static page was read.
-  const inApp = (/** @type {string} */ query) => `${app}?${query}${app === location.href.split(/[?#]/)[0] ? '' : `&lang=${code}`}`;
-  switch (kind) {
-    case 'glossary': return isSingleFile ? undefined : `${folder}glossary/${file}#${name}`;
-    case 'faq': return isSingleFile ? inApp(`lesson=questions/${name}`) : `${folder}questions/${name}/${file}`;
-    case 'figure': return inApp(`playground=home&view=${name}`);
-    case 'experiment': return inApp(`playground=home&experiment=${name}`);
-    case 'scenario': return inApp(`workbench=scenarios&scenario=${name}`);
-    default: return inApp(`lesson=${name}${step ? `&step=${step}` : ''}`);
-  }
+  return appQuery && `${app}?${appQuery}${app === location.href.split(/[?#]/)[0] ? '' : `&lang=${code}`}`;
 }
 
 /**
@@ -49,9 +43,10 @@ function urlOf({ kind, name, step }, { folder, app, isSingleFile }, language) {
  * @param {{ labels: SearchLabels, site: Site, language: string }} context
  * @returns {HTMLAnchorElement}
  */
-export function renderResult({ document, snippet, keyword }, { labels, site, language }) {
+export function renderResult(result, { labels, site, language }) {
+  const { document, snippet, keyword } = result;
   const { kind, title, step, minutes } = document;
-  const href = urlOf(document, site, language);
+  const href = urlOf(result, site, language);
   const marked = snippet.map(({ text, isMatch }) => (isMatch ? create('mark', {}, text) : text));
   const fallback = minutes ? labels.minutes.replace('{n}', String(minutes)) : labels.tryIt;
   const isWhole = kind === 'glossary' || (kind === 'faq' && site.isSingleFile);

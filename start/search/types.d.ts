@@ -1,8 +1,8 @@
 // The data of the site search. scripts/site/search.mjs produces it, and the files of this folder read it.
 
-type SearchKind = 'glossary' | 'faq' | 'lesson' | 'puzzle' | 'figure' | 'experiment' | 'scenario';
+type SearchKind = 'glossary' | 'faq' | 'lesson' | 'puzzle' | 'figure' | 'experiment' | 'scenario' | 'tool';
 
-/** The texts of the dialog. src/ui/prerender/search.rs lists them. */
+/** The texts of the dialog. src/ui/prerender/search.rs lists them, except for `tool`, which is in scripts/site/search-tools.json. */
 type SearchLabels = Record<SearchKind | 'title' | 'placeholder' | 'hint' | 'loading' | 'failed' | 'retry' | 'close' | 'found' | 'none'
   | 'matches' | 'step' | 'minutes' | 'tryIt', string>;
 
@@ -22,6 +22,8 @@ interface SearchDocument {
   /** Text that is searched but never shown, because it is no statement of fact or would give a puzzle away. */
   hidden?: string;
   keywords?: string[];
+  /** The query string that opens a tool. */
+  appQuery?: string;
 }
 
 /** The contents of a language's index file. */
@@ -40,6 +42,8 @@ interface SnippetPart {
 
 interface SearchResult {
   document: SearchDocument;
+  /** The query string with which the app opens the document. Absent for a glossary term. */
+  appQuery?: string;
   snippet: SnippetPart[];
   /** The keyword that explains the match, if the title and the snippet don't. */
   keyword?: string;
@@ -52,4 +56,13 @@ interface SearchConfig {
   engine: string;
   /** By language tag. */
   languages: Record<string, { index: string, labels: SearchLabels }>;
+}
+
+// The stemmers' packages are not in a node_modules folder above this one.
+declare module 'porter2' {
+  export function stem(word: string): string;
+}
+
+declare module '@orama/stemmers/portuguese' {
+  export function stemmer(word: string): string;
 }

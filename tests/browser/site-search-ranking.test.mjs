@@ -2,6 +2,8 @@
 //
 // site-search-queries.json has paraphrased public questions, each with its source and the pages that answer it. Those answers are
 // model-labelled. site-search-held-out.json has more of them, written after the tuning: don't tune on those.
+// site-search-fresh.json has model-written queries in both languages, with inflected words, abbreviations, identifiers and tools.
+// Don't tune on those either.
 // errors.json has errors that were pasted into public threads, with other names, times and addresses.
 
 import { readdirSync, readFileSync } from 'node:fs';
@@ -29,18 +31,129 @@ const searches = Object.fromEntries(LANGUAGES.map((language) => [language, conte
 const pageOf = ({ document: { kind, name } }) => `${kind}/${name}`;
 const found = (query, language = 'en') => Array.from(searches[language](query), pageOf);
 const resultFor = (query, page) => searches.en(query).find((result) => pageOf(result) === page);
+const unknownPages = (pages) => pages.filter((page) => !indexes.en.documents.some((document) => pageOf({ document }) === page));
 
-for (const [file, least, count] of [['queries', 34, 40], ['held-out', 12, 16]]) {
+/** Checks that each page is the first result of all its queries. */
+function expectFirst(language, queriesByPage) {
+  for (const [page, queries] of Object.entries(queriesByPage)) for (const query of queries) expect.soft(found(query, language)[0], `${language}: ${query}`).toBe(page);
+}
+
+for (const [file, least, count] of [['queries', 36, 40], ['held-out', 13, 16]]) {
   test(`at least ${least} of the ${count} real questions in site-search-${file}.json have an answer in the top three`, () => {
     const queries = JSON.parse(read(`tests/browser/site-search-${file}.json`));
     expect(queries).toHaveLength(count);
-    const pages = Array.from(indexes.en.documents, (document) => pageOf({ document }));
-    expect(queries.flatMap(({ answers }) => answers).filter((page) => !pages.includes(page)), 'unknown pages').toEqual([]);
+    expect(unknownPages(queries.flatMap(({ answers }) => answers))).toEqual([]);
     const missed = queries.filter(({ query, answers }) => !found(query).slice(0, 3).some((page) => answers.includes(page)));
     console.log(`${count - missed.length} of ${count} queries are answered`);
     expect(count - missed.length, missed.map(({ query }) => query).join('\n')).toBeGreaterThanOrEqual(least);
   });
 }
+
+for (const [language, least] of [['en', 34], ['pt-BR', 32]]) {
+  test(`at least ${least} of the 40 ${language} queries in site-search-fresh.json have an answer in the top three`, () => {
+    const queries = JSON.parse(read('tests/browser/site-search-fresh.json')).filter((query) => query.language === language);
+    expect(queries).toHaveLength(40);
+    expect(unknownPages(queries.flatMap(({ answers }) => answers))).toEqual([]);
+    const missed = queries.filter(({ query, answers }) => !found(query, language).slice(0, 3).some((page) => answers.includes(page)));
+    console.log(`${language}: ${40 - missed.length} of 40 queries are answered`);
+    expect(40 - missed.length, missed.map(({ query }) => query).join('\n')).toBeGreaterThanOrEqual(least);
+  });
+}
+
+test('every page in search-keywords.json exists', () => {
+  expect(unknownPages(Object.keys(JSON.parse(read('scripts/site/search-keywords.json'))))).toEqual([]);
+});
+
+test("the paper's variables and RPCs find their definition first, in every spelling", () => {
+  for (const [terms, names] of [
+    [['term', 'persistent-state'], 'currentTerm'], [['persistent-state'], 'votedFor'], [['commit-index'], 'commitIndex'], [['apply'], 'lastApplied'],
+    [['nextindex'], 'nextIndex'], [['matchindex'], 'matchIndex'], [['appendentries'], 'AppendEntries leaderId'],
+    [['appendentries', 'log-matching'], 'prevLogIndex prevLogTerm'], [['appendentries', 'commit-index'], 'leaderCommit'],
+    [['requestvote'], 'RequestVote candidateId voteGranted'], [['requestvote', 'up-to-date-log'], 'lastLogIndex lastLogTerm'],
+    [['installsnapshot'], 'InstallSnapshot lastIncludedIndex lastIncludedTerm'],
+  ]) for (const name of names.split(' ')) {
+    const separated = (separator) => name.replace(/\B[A-Z]/g, `${separator}$&`).toLowerCase();
+    for (const query of [name, `${name}[]`, name.toLowerCase(), separated('_'), separated(' '), separated('_').toUpperCase()]) {
+      for (const language of LANGUAGES) expect.soft(terms.map((term) => `glossary/${term}`), `${language}: ${query}`).toContain(found(query, language)[0]);
+    }
+  }
+});
+
+test('an identifier that no page has is searched by its parts', () => {
+  expectFirst('en', {
+    'glossary/election-timeout': ['electionTimeout', 'ELECTION_TIMEOUT'], 'glossary/requestvote': ['RequestVoteRPC'],
+    'glossary/step-down': ['stepDown'], 'faq/new-leader-how-long': ['heartbeatInterval'],
+  });
+});
+
+test('an abbreviation finds the same pages as its full form', () => {
+  for (const [abbreviation, ...forms] of [
+    ['DC', 'data centre', 'data center'], ['DCs', 'data centres', 'data centers'], ['AZ', 'availability zone', 'zona de disponibilidade'],
+    ['AZs', 'availability zones', 'zonas de disponibilidade'], ['HA', 'high availability', 'alta disponibilidade'], ['k8s', 'Kubernetes', 'Kubernetes'],
+    ['WAL', 'write-ahead log', 'write-ahead log'], ['TTL', 'time to live', 'tempo de vida'], ['DR', 'disaster recovery', 'recuperação de desastres'],
+    ['SPOF', 'single point of failure', 'ponto único de falha'], ['CA', 'certificate authority', 'autoridade certificadora'], ['txn', 'transaction', 'transação'],
+  ]) LANGUAGES.forEach((language, i) => {
+    expect.soft(found(forms[i], language), forms[i]).not.toEqual([]);
+    for (const query of [abbreviation, abbreviation.toLowerCase()]) expect.soft(found(query, language), `${language}: ${query}`).toEqual(found(forms[i], language));
+  });
+  for (const language of LANGUAGES) expectFirst(language, { 'faq/two-data-centres': ['multi DC', 'multi-AZ', '2 DCs'], 'glossary/high-availability': ['HA'] });
+});
+
+test('the forms of a word find the same pages', () => {
+  for (const [language, families] of Object.entries({
+    'en': ['durability durable', 'linearizability linearizable', 'tolerance tolerated', 'consistency consistently'],
+    'pt-BR': ['eleição eleicao eleições eleicoes', 'replicação replicacao replicando replicamos', 'linearizável linearizaveis', 'tolerância toleradas'],
+  })) for (const family of families) {
+    // The last word of a query also matches longer words.
+    const [first, ...others] = family.split(' ').map((word) => found(`${word} etcd`, language));
+    expect.soft(first, family).not.toEqual([]);
+    for (const other of others) expect.soft(other, family).toEqual(first);
+  }
+});
+
+test('a long word is found at every letter while it is typed', () => {
+  for (const word of ['availability', 'replication', 'consistency', 'defragmentation']) {
+    for (let length = 6; length <= word.length; length++) expect.soft(found(word.slice(0, length)), word.slice(0, length)).toContain(`glossary/${word}`);
+  }
+});
+
+test('a verb that is spelled like an abbreviation is not expanded', () => {
+  expect(found('ha dois lideres', 'pt-BR')).toEqual(found('dois lideres', 'pt-BR'));
+  expect(found('has two leaders')).toEqual(found('two leaders'));
+});
+
+test('a result marks the full form of an abbreviation', () => {
+  const { snippet } = resultFor('SPOF', 'lesson/one-member');
+  expect(snippet.filter(({ isMatch }) => isMatch).map(({ text }) => text)).toEqual(expect.arrayContaining(['single', 'point', 'failure']));
+});
+
+test("the app's tools are found by what they do", () => {
+  expectFirst('en', {
+    'tool/notes': ['code block', 'code blocks', 'embed in my notes', 'save as GIF', 'GIFs', 'embedding', 'slides', 'iframe'],
+    'tool/share': ['print', 'printing', 'save as PNG', 'export image', 'share a link'], 'tool/submissions': ['homework', 'grade homework'],
+    'tool/write-a-lesson': ['SCORM', 'write my own lesson'], 'tool/given-logs': ['given logs', 'are these logs possible'],
+    'tool/incident': ['analyze my etcd logs'], 'tool/sequence': ['sequence diagram'], 'tool/workbench': ['workbench', 'packet loss'],
+    'tool/planner': ['docker compose'], 'tool/basic-raft': ['figure 2'],
+  });
+  expectFirst('pt-BR', {
+    'tool/notes': ['bloco de código', 'blocos de codigo', 'incorporar nas minhas anotações', 'salvar como GIF', 'slides'],
+    'tool/share': ['imprimir', 'salvar imagem'], 'tool/submissions': ['dever de casa'], 'tool/write-a-lesson': ['SCORM', 'criar minha lição'],
+    'tool/given-logs': ['editar logs'], 'tool/incident': ['analisar logs'], 'tool/sequence': ['diagrama de sequencia'], 'tool/workbench': ['bancada'],
+  });
+});
+
+test("a question in an operator's or a student's words finds its answer first", () => {
+  expectFirst('en', {
+    'faq/old-value': ['get value from follower at once after put operation', 'read after write'],
+    'lesson/pre-vote': ['follower recovers with a large term'],
+    'lesson/backup-and-restore': ['how do I backup etcd for the CKA exam', 'where are the etcd certificates', 'cert location'],
+  });
+  expectFirst('pt-BR', {
+    'faq/old-value': ['ler do seguidor logo depois do put'],
+    'lesson/pre-vote': ['seguidor volta com mandato alto'],
+    'lesson/backup-and-restore': ['como fazer backup do etcd para a prova CKA', 'onde ficam os certificados do etcd'],
+  });
+});
 
 test('a term finds its definition first', () => {
   for (const [query, term] of Object.entries({
@@ -73,7 +186,7 @@ test('Portuguese queries find their page, with or without accents', () => {
   for (const [query, page] of Object.entries({
     'o que é um termo': 'glossary/term', 'o que é quórum': 'glossary/quorum', 'eleicao de lider': 'glossary/leader-election',
     'stale read': 'glossary/stale-read', 'o líder caiu': 'faq/new-leader-how-long', 'por que número ímpar de nós': 'faq/why-odd',
-    'fórmula do quórum': 'faq/quorum-formula', 'dois líderes ao mesmo tempo': 'faq/two-leaders', 'partição de rede': 'lesson/split-network',
+    'fórmula do quórum': 'faq/quorum-formula', 'dois líderes ao mesmo tempo': 'faq/two-leaders', 'partição de rede': 'glossary/network-partition',
   })) expect.soft(found(query, 'pt-BR')[0], query).toBe(page);
 });
 
@@ -178,11 +291,12 @@ test('the English index has no Portuguese keywords', () => {
   expect(keywords).toContain('disk full');
 });
 
-test('each index takes at most 100 kB of gzip together with the engine, which has its licence', () => {
+test('each index takes at most 100 kB of gzip together with the engine, which has its licences', () => {
   for (const language of LANGUAGES) {
     const [index, engine] = [`search-${language}`, 'search'].map((name) => gzipSync(readBuilt(name)).length);
     console.log(`${language}: an index of ${index} bytes of gzip, and an engine of ${engine}`);
     expect(index + engine, language).toBeLessThanOrEqual(100_000);
   }
   expect(readBuilt('search')).toMatch(/MiniSearch[^]*Copyright[^]*Permission is hereby granted/);
+  expect(readBuilt('search')).toMatch(/porter2[^]*Permission is hereby granted[^]*@orama[^]*Apache License[^]*Snowball[^]*Martin Porter/);
 });

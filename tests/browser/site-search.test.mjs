@@ -136,6 +136,25 @@ pageTest('results open their step, term, experiment and scenario, in the languag
   }
 });
 
+for (const isSingleFile of [false, true]) {
+  pageTest(`results open the app's tools in ${isSingleFile ? 'the single file' : 'the site'}`, { address: 'glossary/' }, async (page) => {
+    if (isSingleFile) {
+      const file = test.info().outputPath('quorum.html');
+      copyFileSync(`${root}dist/quorum.html`, file);
+      await page.goto(pathToFileURL(file).href);
+    }
+    for (const [query, title, heading = title] of [
+      ['save as GIF', 'Put a cluster in your notes'], ['given logs', 'Edit logs'], ['homework', 'Check submissions'],
+      ['journalctl', 'Analyse etcd logs', 'What happened to your cluster?'],
+    ]) {
+      await search(page, query);
+      await expect(options(page).first()).toContainText(`Tool ${title}`);
+      await page.keyboard.press('Enter');
+      await expect(page.locator('#app').getByRole('heading', { name: heading })).toBeVisible();
+    }
+  });
+}
+
 pageTest('an experiment opens although the playground has a run already', { address: '' }, async (page) => {
   await page.locator('#app [data-press=write-a]').click();
   await search(page, 'are four members safer');
