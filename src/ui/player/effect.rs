@@ -50,8 +50,8 @@ pub enum Effect {
     Focus(&'static str),
     /// Opens the console with a command line typed in but not yet run.
     PrefillConsole(String),
-    /// Fills in the form for etcd writes: `(key, value)`.
-    PrefillWriteForm(String, String),
+    /// Fills in the form for etcd writes: `(key, value)`. Without a value, the form suggests one.
+    PrefillWriteForm(String, Option<String>),
     /// Closes the open card, such as a member's.
     CloseCard,
     /// Selects a target as a click on the stage does, and moves the focus to its buttons.

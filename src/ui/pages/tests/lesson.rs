@@ -360,6 +360,23 @@ fn two_writes_are_concurrent_however_slow_the_student_is() {
 }
 
 #[test]
+fn task_without_a_request_offers_the_latest_key_and_a_new_value() {
+    for (setup, key, value) in [("put age 10\n", "age", "11"), ("", "name", "joe")] {
+        let text = format!(
+            "---\ntitle: T\nminutes: 1\nlearn: L.\n---\n```quorum\nstart 3 members\nelect infra1\n{setup}```\n\
+             ## Crash\nCrash infra3.\n```do\nshow write\ngoal infra3 is crashed\nhint Press its power button.\n```\n\
+             ```quorum\ncrash infra3\n```\n"
+        );
+        let mut page = new_page(5);
+        page.send(lesson::Message::Open("mine.md".to_owned()));
+        page.respond_to_fetch("mine.md", Ok(&text));
+        let dom = page.dom();
+        assert_eq!(dom.attribute("[name=key]", "value"), key);
+        assert_eq!(dom.attribute("[name=value]", "value"), value);
+    }
+}
+
+#[test]
 fn write_form_is_prefilled_from_the_task() {
     let mut page = lesson_page("old-answer");
     let form = |page: &Page| {

@@ -176,10 +176,13 @@ impl Tool for State {
 
 impl State {
     /// Fills in the key and value that a lesson's task needs.
-    pub fn prefill(&mut self, key: String, value: String) {
+    pub fn prefill(&mut self, key: String, value: Option<String>) {
         self.settings.set_key(FIRST, key.clone());
-        self.settings.set_value(FIRST, value.clone());
-        self.task_input = Some((key, value));
+        match &value {
+            Some(value) => self.settings.set_value(FIRST, value.clone()),
+            None => self.settings.clear_value(FIRST),
+        }
+        self.task_input = value.map(|value| (key, value));
         (
             self.open_menu,
             self.last_sent,

@@ -5,10 +5,12 @@ use super::submission::SubmissionForm;
 use super::{CERTAINTY_UI_PARTS, OpenLesson, State, client_requests, decision, rich_text};
 use crate::kv::Request;
 use crate::lessons::{Guide, GuideEvent, StepPhase};
-use crate::timeline::RecordedAction;
+use crate::timeline::{RecordedAction, Session};
 use crate::ui::components::close_glossary_tooltip;
 use crate::ui::player::{Effect, Navigation, PlaybackHold, Player, ViewId};
 use crate::view::lesson::{self as view, StudentRun};
+use crate::view::playground;
+use crate::view::replication::ShownKey;
 use crate::words::tr;
 use std::rc::Rc;
 
@@ -172,7 +174,7 @@ impl State {
             _ => self.progress.record_step(&open.name, guide.step_index()),
         }
         if guide.phase() == StepPhase::Doing {
-            let (key, value) = initial_key_value(&guide.played_step().actions);
+            let (key, value) = initial_key_value(&guide.played_step().actions, &player.session);
             player.emit(Effect::PrefillWriteForm(key, value));
             player.reset_endpoint();
         }
@@ -216,15 +218,20 @@ fn last_hint_text(guide: &Guide) -> String {
 }
 
 /// Returns the key and value that prefill the write form for a task: those of the first request in the task's solution,
-/// or the form's defaults if no request has a key.
-fn initial_key_value(actions: &[RecordedAction]) -> (String, String) {
+/// or else the key of the latest write, without a value.
+fn initial_key_value(actions: &[RecordedAction], session: &Session) -> (String, Option<String>) {
     let first = client_requests(actions).find_map(|request| {
         let text = |bytes: &[u8]| String::from_utf8_lossy(bytes).into_owned();
         let value = match request {
             Request::Put(put) => text(&put.value),
             _ => String::new(),
         };
-        Some((text(request.key()?), value))
+        Some((text(request.key()?), Some(value)))
     });
-    first.unwrap_or_else(|| ("name".to_owned(), "joe".to_owned()))
+    first.unwrap_or_else(|| {
+        let mut written = ShownKey::default();
+        written.update(session);
+        let key = Some(written.get()).filter(|key| !key.is_empty());
+        (key.unwrap_or(playground::KEY).to_owned(), None)
+    })
 }
