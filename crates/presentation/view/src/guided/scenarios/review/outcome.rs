@@ -190,9 +190,14 @@ fn request_text(operation: &Operation, names: &Names) -> Option<String> {
         Request::Put(put) => format!("{} = {}", shorten(&put.key), shorten(&put.value)),
         Request::DeleteRange(delete) => format!("`delete {}`", shorten(&delete.key)),
         Request::Range(range) => format!(
-            "get {} via {}",
+            "get {} via {}{}",
             shorten(&range.key),
-            names.member(operation.member)
+            names.member(operation.member),
+            if range.serializable {
+                " serializable"
+            } else {
+                ""
+            }
         ),
         _ => return None,
     })

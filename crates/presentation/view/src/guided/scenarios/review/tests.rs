@@ -57,7 +57,7 @@ fn outcomes_tell_the_story_of_a_partition() {
             "Setup: S1 leads term 1. x = 1 is committed at index 1, and stored on 5 of 5 members.",
             "Step 1: Network partition: S1, S2 | S3, S4, S5. x = 2 is at index 2 on 2 of 5 members, and not committed. The leader, S1, reaches no quorum.",
             "Step 2: S3 leads term 2. It won with 3 of 5 votes: S3, S4, S5. x = 3 is committed at index 2, and stored on 3 of 5 members. x = 2 is on 2 of 5 members, and can no longer commit. S1 still acts as the leader of term 1.",
-            "Step 3: `get x via S2` returned 1.",
+            "Step 3: `get x via S2 serializable` returned 1.",
             "Step 4: All partitions are healed. S1 stepped down. S1, S2 replaced their entries from index 2 on. x = 2 is discarded. S1, S2 have not caught up yet.",
             "Step 5: S1, S2 caught up.",
             "Step 6: S3 sends heartbeats.",
