@@ -22,6 +22,7 @@ mod versions;
 pub use events::{History, ParseError};
 pub use file::{Format, read};
 pub use initial::InitialValues;
+pub use plural::count_of;
 pub use report::{CheckOutcome, Report, report};
 
 pub use deprecated::*;

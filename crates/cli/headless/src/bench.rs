@@ -4,10 +4,10 @@
 use super::ExitResult;
 #[cfg(feature = "comparison")]
 use super::comparison::TikvLoad;
-use super::plural::count_of;
 use quorum_benchmark::{CoreLoad, WorldLoad, WorldWork, simulate_minutes};
 use quorum_chaos::Profile;
 use quorum_cluster::{Action, ClientId, Workload, WorldOptions};
+use quorum_history::count_of;
 use quorum_timeline::Session;
 use quorum_view::search::{SearchQuery, SearchShard};
 use quorum_view::what_if::WhatIf;

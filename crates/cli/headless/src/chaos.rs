@@ -1,9 +1,9 @@
 //! `quorum-headless chaos`: runs many randomized simulations with injected faults, and checks safety and liveness.
 
 use super::ExitResult;
-use super::plural::count_of;
 use indicatif::{ProgressBar, ProgressStyle};
 use quorum_chaos::{Campaign, CampaignResults, Case, Finding, Profile};
+use quorum_history::count_of;
 use quorum_raft::rules::{Rule, Rules};
 use quorum_timeline::Saved;
 use std::io::{self, Write};

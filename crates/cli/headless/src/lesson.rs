@@ -1,8 +1,8 @@
 //! `quorum-headless lesson`: lints lesson files by running their steps in the simulator and comparing translations.
 
-use super::plural::count_of;
 use super::{EXIT_BAD_INPUT, ExitResult, display_name, faq_lint, glossary_order, read_text};
 use quorum_base::pasted;
+use quorum_history::count_of;
 use quorum_lessons::{self as lessons, Lesson, Link, Lint, MAX_LESSON_BYTES};
 use std::io::{self, Read, Write};
 use std::path::{Path, PathBuf};

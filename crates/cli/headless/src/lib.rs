@@ -20,7 +20,6 @@ mod incident;
 mod lesson;
 mod notes;
 mod package;
-mod plural;
 mod raft_logs;
 mod rules;
 mod run;

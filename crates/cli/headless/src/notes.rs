@@ -1,7 +1,7 @@
 //! `quorum-headless notes`: plays the code blocks of Markdown files, and prints what the editor shows for them.
 
-use super::plural::count_of;
 use super::{EXIT_BAD_INPUT, ExitResult, display_name, read_text};
+use quorum_history::count_of;
 use quorum_view::scenarios::{BlockReview, CodeBlock, ScriptProblem, find_code_blocks};
 use std::io::{self, Read, Write};
 use std::path::PathBuf;

@@ -1,8 +1,8 @@
 //! `quorum-headless package`: exports lessons as a SCORM package for a learning management system (LMS).
 
-use super::plural::count_of;
 use super::{ExitResult, read_text};
 use quorum_base::pasted;
+use quorum_history::count_of;
 use quorum_lessons::{
     Lesson, MAX_LESSON_BYTES, PackagedLesson, SCORM_ASSETS, SharedLesson, build_scorm_package,
 };

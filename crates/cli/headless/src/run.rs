@@ -1,9 +1,9 @@
 //! `quorum-headless run`: runs a `.quorum` script and prints its trace and result.
 
-use super::plural::count_of;
 use super::step_down::StepDowns;
 use super::{ExitResult, TraceLevel, display_name, read_text};
 use quorum_cluster::TraceEventKind;
+use quorum_history::count_of;
 use quorum_script::{
     MAX_SCRIPT_BYTES, Progress, Runner, Script, Statement, Verdict, edition_advice,
 };

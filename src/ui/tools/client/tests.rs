@@ -88,7 +88,7 @@ fn run_without_requests_keeps_the_input_and_clears_the_responses() {
 #[test]
 fn input_that_a_task_needs_is_sent_unchanged() {
     let (mut player, mut write) = new_fixture();
-    write.prefill("a ".to_owned(), String::new());
+    write.prefill("a ".to_owned(), Some(String::new()));
     write.update(Message::Send(FIRST, ClientCommand::Write), &mut player);
     assert_eq!(
         player.session.operations().get(0).unwrap().request(),
