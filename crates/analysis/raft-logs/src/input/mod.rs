@@ -213,8 +213,9 @@ fn quote_row(row: &Row) -> String {
 fn split_rows<'a>(lines: &'a Lines, mask: Option<&'a Mask>) -> Result<Vec<Row<'a>>, LineError> {
     let (mut rows, is_only_line) = (Vec::new(), lines.numbered.len() == 1);
     for (line, text) in &lines.numbered {
+        let unmask = |part| mask.map_or(part, |it| it.unmask(*line, part));
         for part in split_logs(text, is_only_line).map_err(|error| (*line, error))? {
-            let row = rows.push_mut(Row::split(*line, part, mask));
+            let row = rows.push_mut(Row::split(*line, part, unmask));
             // Any further `/` belongs to the remark.
             if !is_only_line && !row.remark.is_empty() {
                 break;

@@ -1,6 +1,5 @@
 //! Splits one row into its label, terms and remark.
 
-use super::mask::Mask;
 use super::{MAX_ENTRIES, quote};
 use quorum_words::tr;
 
@@ -37,9 +36,8 @@ pub(super) struct Cell<'a> {
 }
 
 impl<'a> Row<'a> {
-    /// Splits `text`. If it is masked, `mask` restores the label and the remark.
-    pub fn split(line: usize, text: &'a str, mask: Option<&'a Mask>) -> Row<'a> {
-        let unmask = |part| mask.map_or(part, |it| it.unmask(line, part));
+    /// Splits `text`. If it is masked, `unmask` restores the label and the remark.
+    pub fn split(line: usize, text: &'a str, unmask: impl Fn(&'a str) -> &'a str) -> Row<'a> {
         let (text, marked_remark) = split_marked_remark(text);
         let (label, rest) = split_label(text.trim_matches(is_separator));
         let label: String = unmask(label)
