@@ -68,7 +68,7 @@ pub struct Settings {
 
 /// The effects of a member since they were last taken.
 #[derive(Default)]
-pub struct Output {
+pub struct MemberOutput {
     pub sent: Vec<Envelope>,
     /// The entries that the member wrote to its log, each after its predecessor there.
     pub written: Vec<(Option<Entry>, Entry)>,
@@ -76,17 +76,17 @@ pub struct Output {
 }
 
 /// A running member.
-pub struct Member {
+pub struct DrivenMember {
     pub node: Box<dyn RaftNode>,
     /// The state that survives a crash.
     pub durable: Disk,
     /// The state with the writes in flight.
     buffered: Disk,
     in_flight: VecDeque<DiskWrite>,
-    output: Output,
+    output: MemberOutput,
 }
 
-impl Member {
+impl DrivenMember {
     /// Starts a member from its disk. Its election timeouts come from `rng`.
     pub fn start(
         implementation: Implementation,
@@ -94,8 +94,8 @@ impl Member {
         settings: &Settings,
         disk: &Disk,
         rng: Pcg32,
-    ) -> Member {
-        Member {
+    ) -> DrivenMember {
+        DrivenMember {
             node: match implementation {
                 Implementation::Quorum => Box::new(OurNode::new(id, settings, disk, rng)),
                 Implementation::Tikv => Box::new(TikvNode::new(id, settings, disk, rng)),
@@ -103,12 +103,12 @@ impl Member {
             durable: disk.clone(),
             buffered: disk.clone(),
             in_flight: VecDeque::new(),
-            output: Output::default(),
+            output: MemberOutput::default(),
         }
     }
 
-    /// Does the node's pending work, and returns its effects. Writes stay in flight until [`Member::sync`].
-    pub fn take_output(&mut self) -> Output {
+    /// Does the node's pending work, and returns its effects. Writes stay in flight until [`DrivenMember::sync`].
+    pub fn take_output(&mut self) -> MemberOutput {
         self.process_ready();
         std::mem::take(&mut self.output)
     }

@@ -4,7 +4,7 @@
 //! not persistent: the role, the known leader and the time since its last message.
 
 use crate::history::{History, RECEIVER};
-use crate::member::{Disk, Implementation, Member, Settings};
+use crate::member::{Disk, DrivenMember, Implementation, Settings};
 use crate::tikv::convert::REJECTED;
 use crate::{number_from_env, seeds};
 use quorum_raft::rules::{Rule, Rules};
@@ -32,7 +32,7 @@ struct Outcome {
 }
 
 /// Completes a member's writes, and returns what it sent and its state.
-fn settle(member: &mut Member) -> Outcome {
+fn settle(member: &mut DrivenMember) -> Outcome {
     while member.sync() {}
     let mut sent = member.take_output().sent;
     for envelope in &mut sent {
@@ -145,7 +145,7 @@ const CASES: usize = 14;
 
 /// One member of each implementation, in the same state.
 struct Pair {
-    members: [Member; 2],
+    members: [DrivenMember; 2],
     settings: Settings,
     state: State,
 }
@@ -153,7 +153,7 @@ struct Pair {
 impl Pair {
     fn new(settings: Settings, disk: Disk, rng: &Pcg32) -> Pair {
         let members = [Implementation::Quorum, Implementation::Tikv]
-            .map(|kind| Member::start(kind, RECEIVER, &settings, &disk, rng.clone()));
+            .map(|kind| DrivenMember::start(kind, RECEIVER, &settings, &disk, rng.clone()));
         let soft_state = SoftState::default();
         Pair {
             members,
@@ -163,7 +163,7 @@ impl Pair {
     }
 
     /// Gives both members an input, and returns their outcomes.
-    fn apply(&mut self, input: impl Fn(&mut Member)) -> [Outcome; 2] {
+    fn apply(&mut self, input: impl Fn(&mut DrivenMember)) -> [Outcome; 2] {
         self.members.each_mut().map(|member| {
             input(member);
             settle(member)
@@ -171,7 +171,7 @@ impl Pair {
     }
 
     /// Gives both members an input that prepares the next request. Their states must stay equal.
-    fn prepare(&mut self, input: impl Fn(&mut Member)) -> Result<(), String> {
+    fn prepare(&mut self, input: impl Fn(&mut DrivenMember)) -> Result<(), String> {
         let [ours, theirs] = self.apply(input).map(|outcome| outcome.state);
         if ours != theirs {
             let before = &self.state;

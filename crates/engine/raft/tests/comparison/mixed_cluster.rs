@@ -1,6 +1,6 @@
 //! Runs both implementations in one cluster, under message loss, duplication, reordering, partitions and crashes.
 
-use crate::member::{Disk, Implementation, Member, Settings};
+use crate::member::{Disk, DrivenMember, Implementation, Settings};
 use crate::safety::{Property, SafetyChecker, Violation};
 use crate::{number_from_env, seeds};
 use quorum_raft::rules::{Rule, Rules};
@@ -30,7 +30,7 @@ struct Faults {
 struct Host {
     implementation: Implementation,
     /// The running member, or the disk of the crashed one.
-    member: Result<Member, Disk>,
+    member: Result<DrivenMember, Disk>,
     /// The entries applied since the member started.
     applied: Vec<Entry>,
     /// The member's side of the partition.
@@ -128,7 +128,7 @@ impl MixedCluster {
         let (id, host) = (NodeId(host as u64 + 1), &mut self.hosts[host]);
         if let Err(disk) = &host.member {
             let rng = Pcg32::new(self.rng.random(), id.0);
-            let member = Member::start(host.implementation, id, &self.settings, disk, rng);
+            let member = DrivenMember::start(host.implementation, id, &self.settings, disk, rng);
             host.member = Ok(member);
         }
     }
@@ -157,7 +157,11 @@ impl MixedCluster {
     }
 
     /// Gives a member an input if it is running, checks its effects and sends its messages.
-    fn drive(&mut self, host: usize, input: impl FnOnce(&mut Member)) -> Result<(), Violation> {
+    fn drive(
+        &mut self,
+        host: usize,
+        input: impl FnOnce(&mut DrivenMember),
+    ) -> Result<(), Violation> {
         let (id, host) = (NodeId(host as u64 + 1), &mut self.hosts[host]);
         let Ok(member) = &mut host.member else {
             return Ok(());

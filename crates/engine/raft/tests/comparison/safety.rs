@@ -1,6 +1,6 @@
 //! Checks of the safety properties in Figure 3 of the paper. They see only what the members do.
 
-use crate::member::Output;
+use crate::member::MemberOutput;
 use quorum_raft::{Entry, Index, NodeId, Term};
 use std::collections::BTreeMap;
 
@@ -48,7 +48,7 @@ impl SafetyChecker {
         require_same(Property::ElectionSafety, &mut self.leaders, term, &id)
     }
 
-    pub fn observe_output(&mut self, output: &Output) -> Result<(), Violation> {
+    pub fn observe_output(&mut self, output: &MemberOutput) -> Result<(), Violation> {
         for pair @ (_, entry) in &output.written {
             let key = (entry.index, entry.term);
             require_same(Property::LogMatching, &mut self.written, key, pair)?;
