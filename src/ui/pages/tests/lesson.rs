@@ -361,7 +361,7 @@ fn two_writes_are_concurrent_however_slow_the_student_is() {
 
 #[test]
 fn task_without_a_request_offers_the_latest_key_and_a_new_value() {
-    for (setup, key, value) in [("put age 10\n", "age", "11"), ("", "name", "joe")] {
+    for (setup, key, value) in [("put age 10\n", "age", "11"), ("", "name", "ann")] {
         let text = format!(
             "---\ntitle: T\nminutes: 1\nlearn: L.\n---\n```quorum\nstart 3 members\nelect infra1\n{setup}```\n\
              ## Crash\nCrash infra3.\n```do\nshow write\ngoal infra3 is crashed\nhint Press its power button.\n```\n\
