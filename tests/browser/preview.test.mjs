@@ -35,6 +35,8 @@ test('a chat finds the title, the description and the picture of a page', async 
 });
 
 test('each page of a site with an address has a preview', { tag: '@soak' }, async () => {
+  // It assembles the whole site, which takes minutes on a busy machine.
+  test.setTimeout(600_000);
   const into = await mkdtemp(path.join(os.tmpdir(), 'quorum-pages-'));
   await cp(path.join(root, 'target/wasm-bindgen/page'), into, { recursive: true });
   await cp(path.join(root, 'index.html'), path.join(into, 'index.html'));
