@@ -36,6 +36,7 @@ impl Shell {
         let saved_stdin = own_input.map(|input| self.stdin.replace((input, false)));
         self.metadata.refresh(&mut self.env);
         let is_filter = first.form.is_filter();
+        let saved_definitions = first.is_in_subshell.then(|| self.save_definitions());
         let mut failure = None;
         let (words, clean_env) = match first.form {
             CommandForm::Simple(words, clean_env) => (words, clean_env),
@@ -50,6 +51,7 @@ impl Shell {
                     steps,
                     redirections: streams,
                     saved_stdin,
+                    saved_definitions,
                     ..Scope::default()
                 });
             }
@@ -125,6 +127,9 @@ impl Shell {
                 Err((code, why)) => self.fail_unsupported(&why, code),
             }
         };
+        if let Some(saved) = saved_definitions {
+            self.restore_definitions(saved);
+        }
         if let LineResult::Done(output, _) | LineResult::Begun(_, ProcessEffects { output, .. }) =
             &result
         {

@@ -19,6 +19,8 @@ pub(super) struct ExpandedCommand {
     pub stdin: Option<String>,
     /// The command as the console displays it; see [`Shell::command_text`](super::Shell::command_text).
     pub text: String,
+    /// Whether the command is a stage of a pipeline or a background job, and so can't change the shell's own state.
+    pub is_in_subshell: bool,
 }
 
 /// Expands the words of a command and resolves its redirections.
@@ -56,6 +58,7 @@ pub(super) fn expand_command(
         output_file: None,
         stdin: None,
         text,
+        is_in_subshell: false,
     };
     for redirect in &command.redirects {
         expanded.apply_redirect(redirect, expander)?;

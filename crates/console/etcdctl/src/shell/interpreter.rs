@@ -298,6 +298,7 @@ impl Shell {
                     output_file: None,
                     stdin: Some(String::new()),
                     text: typed.unwrap_or_default(),
+                    is_in_subshell: true,
                 };
                 self.run_pipeline(vec![command], false)
             }
@@ -333,7 +334,11 @@ impl Shell {
             .map(|command| expand_command(command, &mut expander))
             .collect();
         match commands {
-            Ok(commands) => {
+            Ok(mut commands) => {
+                let is_in_subshell = pipeline.background || commands.len() > 1;
+                for command in &mut commands {
+                    command.is_in_subshell = is_in_subshell;
+                }
                 // `A=$(false)` keeps the exit status of the command substitution, as in bash.
                 self.status = if values.is_empty() { 0 } else { self.status };
                 self.run_pipeline(commands, pipeline.background)

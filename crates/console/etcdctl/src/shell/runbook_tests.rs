@@ -340,3 +340,17 @@ fn lookalike_spaces_quotes_and_dashes_print_a_warning() {
     }
     assert_prints(&[("echo '“a\u{a0}b”' it’s – so", "“a\u{a0}b” it’s – so")]);
 }
+
+#[test]
+fn pipelines_and_background_jobs_do_not_change_the_shell() {
+    assert_prints(&[
+        ("cd /opt; cd /etc | cat; pwd", "/opt"),
+        ("cd /opt; echo a | cd /etc; pwd", "/opt"),
+        ("cd /opt; cd /etc & pwd", "/opt"),
+        ("cd /opt; cd /etc > /tmp/out; pwd", "/etc"),
+        ("A=1; true | export A=2; echo $A", "1"),
+        ("A=1; unset A | cat; echo $A", "1"),
+        ("A=1; for A in 2; do echo $A; done | cat; echo $A", "2\n1"),
+        ("echo a | tee f > /dev/null; cat f", "a"),
+    ]);
+}
