@@ -5,7 +5,7 @@ use crate::outline::Outline;
 use crate::runner::{Progress, Runner, Verdict};
 use crate::syntax::{Statement, StatementKind};
 use crate::waits::StepEnd;
-use quorum_cluster::{OperationId, WorldOptionsError};
+use quorum_cluster::{OperationId, ProcessId, WorldOptionsError};
 use quorum_sim::SimTime;
 use quorum_timeline::{Position, Session};
 
@@ -38,6 +38,8 @@ pub struct BlockRunner {
     awaited: Option<OperationId>,
     /// The latest request before a chosen election. If it is stuck, not even the last step waits for its timeout.
     outlasted: Option<OperationId>,
+    /// The first command after the latest chosen election. The last step waits for no earlier one.
+    first_command: ProcessId,
     has_just_finished_statement: bool,
     has_passed: bool,
     steps: u32,
@@ -49,8 +51,10 @@ impl BlockRunner {
     /// # Errors
     /// Fails if the options are invalid, which they aren't in an unmodified block.
     pub fn new(block: Block) -> Result<BlockRunner, WorldOptionsError> {
+        let session = block.script.session(None)?;
         Ok(BlockRunner {
-            session: block.script.session(None)?,
+            first_command: session.world().next_process_id(),
+            session,
             runner: Runner::new(block.script),
             outline: block.outline,
             starts: Vec::new(),
@@ -142,7 +146,8 @@ impl BlockRunner {
             self.record_start();
             self.step_end = Some(StepEnd::after_election(&self.session));
         } else {
-            self.step_end = StepEnd::after_requests(&self.session, self.outlasted, false);
+            self.step_end =
+                StepEnd::after_last_step(&self.session, self.outlasted, self.first_command);
         }
     }
 
@@ -156,6 +161,7 @@ impl BlockRunner {
         let latest_request = self.session.operations().last().map(|it| it.id);
         if last.kind.chooses_election() {
             self.outlasted = latest_request;
+            self.first_command = self.session.world().next_process_id();
         }
         if last.kind.is_wait() || last.kind.chooses_election() {
             self.awaited = latest_request;

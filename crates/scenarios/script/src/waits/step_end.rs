@@ -4,7 +4,7 @@
 
 use super::{APPLY_WAIT_US, LEADER_WAIT_US, is_quiet, quorum_leader, replicas};
 use quorum_cluster::reachability::active_nodes;
-use quorum_cluster::{Member, OperationId, World};
+use quorum_cluster::{Member, OperationId, ProcessId, World};
 use quorum_sim::SimTime;
 use quorum_timeline::Session;
 
@@ -24,7 +24,8 @@ pub(crate) struct StepEnd {
 /// The event that a step is waiting for.
 #[derive(Clone, Debug)]
 enum Phase {
-    Responses(Vec<OperationId>),
+    /// The responses to these requests, and the exit of these commands.
+    Responses(Vec<OperationId>, Vec<ProcessId>),
     Applied,
     FirstElection,
 }
@@ -36,10 +37,31 @@ impl StepEnd {
         awaited: Option<OperationId>,
         precedes_election: bool,
     ) -> Option<StepEnd> {
+        StepEnd::new(session, awaited, Vec::new(), precedes_election)
+    }
+
+    /// Like [`StepEnd::after_requests`], but also waits for the commands from `first_command` on. A command such as `add`
+    /// connects before it sends a request. In an earlier step, that wait would change the timing on which released blocks rely.
+    pub(crate) fn after_last_step(
+        session: &Session,
+        awaited: Option<OperationId>,
+        first_command: ProcessId,
+    ) -> Option<StepEnd> {
+        let commands = (session.world().programs())
+            .filter(|it| it.run >= first_command && !it.client.is_kubernetes_client());
+        StepEnd::new(session, awaited, commands.map(|it| it.run).collect(), false)
+    }
+
+    fn new(
+        session: &Session,
+        awaited: Option<OperationId>,
+        commands: Vec<ProcessId>,
+        precedes_election: bool,
+    ) -> Option<StepEnd> {
         let pending = pending_requests(session.world()).filter(|it| Some(*it) > awaited);
         let ids: Vec<OperationId> = pending.collect();
-        (!ids.is_empty()).then(|| StepEnd {
-            phase: Phase::Responses(ids),
+        (!ids.is_empty() || !commands.is_empty()).then(|| StepEnd {
+            phase: Phase::Responses(ids, commands),
             deadline: session.now().after(RESPONSE_WAIT_US),
             precedes_election,
         })
@@ -58,7 +80,10 @@ impl StepEnd {
     pub(crate) fn step(mut self, session: &mut Session) -> Option<StepEnd> {
         let world = session.world();
         let is_met = match &self.phase {
-            Phase::Responses(ids) => !pending_requests(world).any(|it| ids.contains(&it)),
+            Phase::Responses(ids, commands) => {
+                !pending_requests(world).any(|it| ids.contains(&it))
+                    && commands.iter().all(|id| world.program(*id).is_none())
+            }
             Phase::Applied => have_replicas_applied(world),
             Phase::FirstElection => has_settled_leader(world),
         };
@@ -72,7 +97,7 @@ impl StepEnd {
         if !is_met && session.now() < self.deadline && session.step() {
             return Some(self);
         }
-        let had_requests = matches!(self.phase, Phase::Responses(_));
+        let had_requests = matches!(self.phase, Phase::Responses(..));
         (self.phase, self.deadline) = (Phase::Applied, session.now().after(APPLY_WAIT_US));
         had_requests.then_some(self)
     }

@@ -255,3 +255,32 @@ fn step_before_a_chosen_election_does_not_wait_for_a_member_behind_a_cut_link() 
         2
     );
 }
+
+#[test]
+fn last_step_waits_for_a_membership_or_maintenance_command() {
+    let setup = "start 3 members named A B C\nelect A\nput x 1\nwait 2s\n# Command";
+    for (command, voters, learners, leader) in [
+        ("add D learner via A", 3, 1, "A"),
+        ("remove C via B", 2, 0, "A"),
+        ("move-leader B", 3, 0, "B"),
+    ] {
+        let runner = play(&format!("{setup}\n{command}"));
+        let world = runner.session().world();
+        let conf = world.conf_state();
+        assert_eq!(world.programs().count(), 0, "{command}");
+        assert_eq!((conf.voters.len(), conf.learners.len()), (voters, learners));
+        assert_eq!(world.display_name(world.leader().unwrap().id()), leader);
+    }
+    // A released block may rely on the timing of an earlier step.
+    play(&format!(
+        "{setup}\nremove C via A\n# Next\nexpect answer is pending"
+    ));
+}
+
+#[test]
+fn last_step_does_not_wait_for_a_command_that_an_election_has_outlasted() {
+    let runner = play(
+        "start 3 members named A B C\nelect A\nwait 2s\n# Remove\nisolate A\nremove C via A\nwait 50ms\n# Elect\nelect B",
+    );
+    assert_eq!(runner.session().world().programs().count(), 1);
+}
