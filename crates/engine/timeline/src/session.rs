@@ -39,6 +39,7 @@ pub struct Session {
     rewound: Option<RewoundPlayhead>,
     nearby_checkpoints: NearbyCheckpoints,
     edits: u64,
+    given_logs_end: Option<Position>,
 }
 
 /// The past state that a session shows after its [playhead](Session) has been moved back from the end of the branch.
@@ -94,7 +95,20 @@ impl Session {
             rewound: None,
             nearby_checkpoints: NearbyCheckpoints::default(),
             edits: 0,
+            given_logs_end: None,
         })
+    }
+
+    /// Marks the run up to the playhead as the history that has produced a script's given logs. Recordings omit the mark.
+    #[doc(hidden)]
+    pub fn mark_given_logs_end(&mut self) {
+        self.given_logs_end = Some(self.position());
+    }
+
+    /// Returns the position that [`Session::mark_given_logs_end`] has marked, unless the playhead is before it.
+    #[doc(hidden)]
+    pub fn given_logs_end(&self) -> Option<Position> {
+        self.given_logs_end.filter(|end| end.step <= self.steps())
     }
 
     /// Returns the simulated members, clients and network at the playhead (the position being viewed).

@@ -326,8 +326,11 @@ impl Runner {
                 });
                 let planned = planned.ok_or_else(|| cannot_execute_error(reason.to_owned()))?;
                 let outcome = follow_recording(&planned, session, limit)?;
-                self.planned_run =
-                    (!matches!(outcome, StepOutcome::StatementDone)).then_some(planned);
+                if matches!(outcome, StepOutcome::StatementDone) {
+                    session.mark_given_logs_end();
+                } else {
+                    self.planned_run = Some(planned);
+                }
                 Ok(outcome)
             }
             (kind @ (StatementKind::Elect(_) | StatementKind::SplitVote(_)), _) => {

@@ -21,7 +21,8 @@ impl Facts<'_> {
         let is_busy = shows_demo || self.has_load;
         // Normally, claims about the cluster's state cover crashes, partitions and elections.
         let reports_all = shows_demo || !has_standard_quorums(self.world);
-        let mut oldest_step = 0;
+        // The reader hasn't seen the history that has produced the given logs.
+        let mut oldest_step = self.session.given_logs_end().map_or(0, |it| it.step + 1);
         for event in self.session.trace().iter().rev() {
             let until = event.time.after(HEADLINE_VISIBLE_US);
             if until < self.session.now() || event.step < oldest_step {

@@ -607,3 +607,12 @@ fn timeout_replaces_the_sentence_about_an_earlier_commit() {
     let sentence = run.sentence();
     assert!(sentence.contains("gives up on joe"), "{sentence}");
 }
+
+#[test]
+fn restart_that_ends_the_history_of_given_logs_is_not_reported() {
+    let start = "start logs 1 1 2 2 / 1 1 3 / 1 1 3";
+    let run = CheckedRun::from_script(start);
+    assert!(run.sentence().starts_with("There is no leader."));
+    let run = CheckedRun::from_script(&format!("{start}\ncrash S2\nrestart S2"));
+    assert!(run.sentence().starts_with("S2 has restarted"));
+}
