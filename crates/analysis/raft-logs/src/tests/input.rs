@@ -340,13 +340,6 @@ fn any_accepted_text_survives_formatting() {
         "S1: 1\n",
         "b:",
     ];
-    let meaning = |it: &LogInput| {
-        (
-            it.logs.clone(),
-            it.notation.names().to_vec(),
-            it.notation.first_index(),
-        )
-    };
     let (mut rng, mut accepted) = (rng(1), 0);
     for _ in 0..200_000 {
         let text: String = (0..rng.random_range(1..9))
@@ -355,7 +348,7 @@ fn any_accepted_text_survives_formatting() {
         if let Ok(input) = LogInput::parse(&text) {
             for formatted in [input.to_text(), input.to_url_value().replace('+', " ")] {
                 assert_eq!(
-                    LogInput::parse(&formatted).map(|it| meaning(&it)),
+                    LogInput::parse(&formatted).as_ref().map(meaning),
                     Ok(meaning(&input)),
                     "{text:?} as {formatted:?}"
                 );

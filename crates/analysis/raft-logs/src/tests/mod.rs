@@ -19,6 +19,12 @@ fn parse(text: &str) -> GivenLogs {
     LogInput::parse(text).unwrap().logs
 }
 
+/// Returns the logs, the names and the first index, which two readings of a text must agree on.
+fn meaning(input: &LogInput) -> (&GivenLogs, &[String], usize) {
+    let notation = &input.notation;
+    (&input.logs, notation.names(), notation.first_index())
+}
+
 fn history_of(logs: &GivenLogs) -> LogHistory {
     match logs.feasibility() {
         Feasibility::Possible(history) => history,

@@ -249,13 +249,6 @@ fn pairs_are_read_only_where_plain_terms_fail() {
         "leader",
         "\n---\n",
     ];
-    let meaning = |it: &LogInput| {
-        (
-            it.logs.clone(),
-            it.notation.names().to_vec(),
-            it.notation.first_index(),
-        )
-    };
     let (mut rng, mut warned, mut new) = (rng(2), 0, 0);
     for _ in 0..30_000 {
         let text: String = (0..rng.random_range(1..8))
@@ -273,7 +266,8 @@ fn pairs_are_read_only_where_plain_terms_fail() {
             (Err(_), Ok(input)) => {
                 assert!(input.has_entry_note, "{text:?}");
                 let link = input.to_url_value().replace('+', " ");
-                let opened = LogInput::parse_plain(&link).map(|it| meaning(&it));
+                let opened = LogInput::parse_plain(&link);
+                let opened = opened.as_ref().map(meaning);
                 assert_eq!(opened, Ok(meaning(&input)), "{text:?} as {link:?}");
                 new += 1;
             }
