@@ -25,6 +25,7 @@
 //! distinct warning independently of the diagnosis, `diagnose` withdraws a conclusion that another line contradicts,
 //! and "no problems" requires that every line was read. No input causes a panic.
 
+mod addresses;
 mod attribution;
 mod clock_skew;
 mod deprecated;

@@ -1,12 +1,12 @@
 //! Anonymizes an incident for sharing: replaces member names, addresses and etcd keys, including in quoted log lines.
 
 use super::Incident;
+use super::addresses::{blank_escapes, find_addresses, is_public, regex};
 use super::envelope::unwrap_line;
 use super::observations::QUOTES_KEY;
-use quorum_base::SharedSort;
-use regex_lite::{Captures, Regex};
-use std::borrow::Cow;
-use std::net::Ipv4Addr;
+use regex_lite::Regex;
+use std::collections::BTreeMap;
+use std::net::IpAddr;
 use std::sync::LazyLock;
 
 /// Returns a copy of `incident` with fake names and addresses, and keys redacted. Member IDs are hashes and are kept.
@@ -41,60 +41,122 @@ fn fake_address(index: usize) -> String {
     format!("192.0.2.{}", index + 1)
 }
 
-/// An anonymizer for log text, which knows the names and addresses of one incident's members.
+/// An anonymizer for log text, which knows the names and addresses of one incident.
 #[derive(Debug, Default)]
 pub struct Anonymizer {
-    /// Pairs of original and replacement, longest original first, because one name may be a prefix of another.
-    replacements: Vec<(String, String)>,
+    /// The replacement of each name and address, by its lower-case form. A host has the same one in every line.
+    replacements: BTreeMap<String, String>,
+    /// The length of the longest original, in bytes.
+    max_len: usize,
+    /// The numbers of addresses and of names that aren't those of members.
+    other_addresses: usize,
+    other_names: usize,
 }
 
 impl Anonymizer {
     pub fn new(incident: &Incident) -> Anonymizer {
-        let mut replacements = Vec::new();
+        let mut anonymizer = Anonymizer::default();
         for (index, member) in incident.members.iter().enumerate() {
-            replacements.push((member.name.clone(), fake_name(index)));
+            anonymizer.add(&member.name, fake_name(index));
             for url in &member.addresses {
-                replacements.push((url_host(url).to_owned(), fake_address(index)));
+                anonymizer.add(url_host(url), fake_address(index));
             }
         }
-        // The host or pod that wrote a line needn't have the name of a member.
-        for line in incident.quotes.values() {
-            let host = unwrap_line(line).source_name.filter(|host| host != "etcd");
-            replacements.extend(host.map(|host| (host, "host".to_owned())));
+        for (_, line) in incident.quotes.iter().filter(|(key, _)| *key != QUOTES_KEY) {
+            // The host or pod that wrote a line needn't have the name of a member.
+            if let Some(host) = unwrap_line(line).source_name {
+                anonymizer.add_other(&host);
+            }
+            let line = redact_etcd_keys(line);
+            for range in find_addresses(&line) {
+                anonymizer.add_other(&line[range]);
+            }
         }
-        replacements.retain(|(from, _)| from.len() > 1);
-        replacements.shared_sort_by_key(|(from, _)| std::cmp::Reverse(from.len()));
-        replacements.dedup();
-        Anonymizer { replacements }
+        anonymizer
     }
 
-    /// Anonymizes a log line or part of one.
+    /// Returns whether `original` is new. A single character would match too many words.
+    fn add(&mut self, original: &str, replacement: String) -> bool {
+        let original = original.to_ascii_lowercase();
+        let is_new = original.len() > 1
+            && !is_public(&original)
+            && !self.replacements.contains_key(&original);
+        if is_new {
+            self.max_len = self.max_len.max(original.len());
+            self.replacements.insert(original, replacement);
+        }
+        is_new
+    }
+
+    /// Returns the next replacement for a host that isn't a member. Like it, it is an IPv4 address, an IPv6 address or a name.
+    fn fake_host(&self, host: &str) -> String {
+        match host.parse() {
+            Ok(IpAddr::V4(_)) => format!("198.51.100.{}", self.other_addresses % 254 + 1),
+            Ok(IpAddr::V6(_)) => format!("2001:db8::{:x}", self.other_addresses % 0xffff + 1),
+            Err(_) => format!("host-{}", self.other_names + 1),
+        }
+    }
+
+    fn add_other(&mut self, host: &str) {
+        let replacement = self.fake_host(host);
+        let added = usize::from(self.add(host, replacement.clone()));
+        match host.parse::<IpAddr>() {
+            Ok(_) => self.other_addresses += added,
+            Err(_) => self.other_names += added,
+        }
+        // Other lines may omit the domain. A plain word, such as `peer` in `peer.example.org`, also has other meanings.
+        if let Some((name, _)) = host.split_once('.')
+            && name.starts_with(|it: char| it.is_ascii_alphabetic())
+            && name.contains(|it: char| it.is_ascii_digit())
+        {
+            self.add(name, replacement);
+        }
+    }
+
+    /// Anonymizes a log line or part of one, in a single pass, so that a replacement is never replaced again.
     pub fn anonymize_line(&self, line: &str) -> String {
-        let mut originals = self.replacements.iter().map(|(from, _)| &from[..]);
-        let has_known = originals.any(|from| line.contains(from));
-        let replaced = has_known.then(|| self.replace_known(line));
-        redact_etcd_keys(&mask_other_ips(replaced.as_deref().unwrap_or(line)))
-    }
-
-    /// Replaces the members' names and addresses in a single pass, so that a replacement is never replaced again.
-    fn replace_known(&self, text: &str) -> String {
-        let mut masked = String::with_capacity(text.len());
-        let mut rest = text;
-        while let Some(first) = rest.chars().next() {
-            let is_inside = masked.ends_with(char::is_alphanumeric);
-            let found = self.replacements.iter().find(|(from, _)| {
-                let after = rest.strip_prefix(&from[..]);
-                !is_inside && after.is_some_and(|after| !after.starts_with(char::is_alphanumeric))
-            });
-            if let Some((from, to)) = found {
-                masked.push_str(to);
-                rest = &rest[from.len()..];
+        let line = redact_etcd_keys(line);
+        let words = blank_escapes(&line).to_ascii_lowercase();
+        let mut addresses = find_addresses(&line).into_iter().peekable();
+        let (mut masked, mut copied) = (String::with_capacity(line.len()), 0);
+        for (start, _) in line.char_indices() {
+            let mut end = if start < copied {
+                start
             } else {
-                masked.push(first);
-                rest = &rest[first.len_utf8()..];
+                self.known_word_end(&words, start)
+            };
+            while let Some(address) = addresses.next_if(|it| it.start == start) {
+                end = end.max(address.end);
+            }
+            if end > start && start >= copied {
+                masked += &line[copied..start];
+                let host = &words[start..end];
+                let known = self.replacements.get(host).cloned();
+                masked += &known.unwrap_or_else(|| self.fake_host(host));
+            }
+            // An address that overlaps the last one disappears with it.
+            if end > start {
+                copied = copied.max(end);
             }
         }
-        masked
+        masked + &line[copied..]
+    }
+
+    /// Returns the end of the longest known name or address that begins a word at `start`, or `start` if there is none.
+    fn known_word_end(&self, words: &str, start: usize) -> usize {
+        let is_boundary = |at: usize| {
+            let bytes = words.as_bytes();
+            let is_in_word = |byte: Option<&u8>| byte.is_some_and(u8::is_ascii_alphanumeric);
+            words.is_char_boundary(at)
+                && !(is_in_word(bytes[..at].last()) && is_in_word(bytes.get(at)))
+        };
+        if !is_boundary(start) {
+            return start;
+        }
+        let mut ends = (start + 1..=words.len().min(start + self.max_len)).rev();
+        let is_known =
+            |end: &usize| is_boundary(*end) && self.replacements.contains_key(&words[start..*end]);
+        ends.find(is_known).unwrap_or(start)
     }
 }
 
@@ -106,27 +168,6 @@ fn url_host(url: &str) -> &str {
     }
 }
 
-/// Replaces the IP addresses of machines that aren't members, such as clients.
-fn mask_other_ips(text: &str) -> Cow<'_, str> {
-    static ADDRESS_REGEX: LazyLock<Regex> = LazyLock::new(|| regex("[0-9A-Fa-f.:]+"));
-    ADDRESS_REGEX.replace_all(text, |word: &Captures<'_>| {
-        let word = &word[0];
-        let (machine, port) = match word.matches(':').count() {
-            1 => word.split_once(':').unwrap_or((word, "")),
-            _ => (word, ""),
-        };
-        let is_v4 = machine.parse::<Ipv4Addr>().is_ok();
-        let is_v6 = word.matches(':').count() >= 3 && word.len() > 8;
-        match (is_v4, is_v6) {
-            (true, _) if machine.starts_with("192.0.2.") => word.to_owned(),
-            (true, _) if port.is_empty() => "198.51.100.1".to_owned(),
-            (true, _) => format!("198.51.100.1:{port}"),
-            (_, true) => "2001:db8::1".to_owned(),
-            _ => word.to_owned(),
-        }
-    })
-}
-
 /// Redacts the etcd keys in logged requests, which appear as `key:"…"`, or as `{key:…;` in traces.
 fn redact_etcd_keys(text: &str) -> String {
     static KEY_REGEX: LazyLock<Regex> = LazyLock::new(|| {
@@ -136,10 +177,6 @@ fn redact_etcd_keys(text: &str) -> String {
         regex(&[escaped, quoted, traced].join("|"))
     });
     KEY_REGEX.replace_all(text, "$1$2$3…").into_owned()
-}
-
-fn regex(pattern: &str) -> Regex {
-    Regex::new(pattern).expect("hard-coded regex is valid")
 }
 
 #[cfg(test)]

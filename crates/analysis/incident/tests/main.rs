@@ -1,5 +1,6 @@
 //! The crate's integration tests. One binary compiles and links their shared code once.
 
+mod anonymization;
 mod contradictions;
 mod excerpts;
 mod exits;

@@ -3,7 +3,7 @@
 use super::{ExitResult, STDIN_PATH};
 use clap::ValueEnum;
 use quorum_incident::{
-    Incident, MAX_FILES, MAX_TOTAL_BYTES, ReadError, Reader, json_report, sentences, ticket,
+    Incident, MAX_FILES, MAX_TOTAL_BYTES, ReadError, Reader, json_report, mask, sentences, ticket,
 };
 use std::fs::File;
 use std::io::{self, Read, Write};
@@ -31,9 +31,12 @@ pub(super) struct IncidentOptions {
     /// Print the findings as JSON
     #[arg(long)]
     json: bool,
-    /// Print a Markdown or HTML report for a ticket; names are not anonymised
+    /// Print a Markdown or HTML report for a ticket, with names, addresses and keys anonymised
     #[arg(long, value_name = "FORM", value_enum, conflicts_with = "json")]
     report: Option<ReportFormat>,
+    /// Keep the real names, addresses and keys in the report
+    #[arg(long, requires = "report")]
+    no_anonymise: bool,
 }
 
 #[derive(Clone, Copy, PartialEq, Eq, Debug, ValueEnum)]
@@ -54,7 +57,10 @@ pub(super) fn run(
     }
     let now = SystemTime::now().duration_since(UNIX_EPOCH);
     reader.now = now.ok().and_then(|now| i64::try_from(now.as_micros()).ok());
-    let incident = reader.finish();
+    let mut incident = reader.finish();
+    if options.report.is_some() && !options.no_anonymise {
+        incident = mask(&incident);
+    }
     if options.json {
         writeln!(out, "{:#}", json_report(&incident))?;
     } else {
@@ -159,6 +165,7 @@ mod tests {
             files: files.iter().map(path).collect(),
             json,
             report: None,
+            no_anonymise: false,
         };
         let (mut out, mut err) = (Vec::new(), Vec::new());
         let command = CliCommand::Incident(options);
@@ -206,6 +213,28 @@ mod tests {
             out.contains(quoted) && !out.contains("no problems"),
             "{out}"
         );
+    }
+
+    #[test]
+    fn report_is_anonymised_unless_a_flag_says_otherwise() {
+        let log = r#"{"level":"warn","ts":"2026-12-01T10:00:06Z","caller":"embed/config_logging.go:170","msg":"rejected connection on client endpoint","remote-addr":"[fd00::17]:51544","server-name":"db.corp.example","error":"remote error: tls: bad certificate"}"#;
+        for (flags, is_real) in [
+            ("markdown", false),
+            ("html", false),
+            ("markdown --no-anonymise", true),
+        ] {
+            let line = format!("quorum-headless incident - --report {flags}");
+            let arguments = <Arguments as clap::Parser>::parse_from(line.split(' '));
+            let mut out = Vec::new();
+            execute(&arguments, &mut log.as_bytes(), &mut out, &mut io::sink()).unwrap();
+            let report = String::from_utf8(out).unwrap();
+            assert!(report.contains("bad certificate"), "{report}");
+            assert_eq!(
+                ["fd00::17", "db.corp"].map(|it| report.contains(it)),
+                [is_real; 2],
+                "{report}"
+            );
+        }
     }
 
     #[test]
