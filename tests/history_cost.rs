@@ -9,7 +9,11 @@
 use base64ct::{Base64UrlUnpadded, Encoding};
 use peak_alloc::PeakAlloc;
 use quorum::benchmark::SessionLoad;
-use quorum::timeline::{OpenError, Saved, StepFilter, trace_hash};
+use quorum::cluster::{Action, ClientId, WorldOptions};
+use quorum::kv::Request;
+use quorum::raft::NodeId;
+use quorum::sim::SimTime;
+use quorum::timeline::{OpenError, Saved, Session, StepFilter, trace_hash};
 use std::sync::{Mutex, MutexGuard, PoisonError};
 use xxhash_rust::xxh3::xxh3_64;
 
@@ -97,4 +101,39 @@ fn decompression_bomb_is_rejected_with_bounded_memory() {
     assert_eq!(Saved::from_text(&bomb), Err(OpenError::TooLong));
     let peak = ALLOCATOR.peak_usage() - before;
     assert!(peak < 20_000_000, "decompression used {peak} bytes");
+}
+
+#[test]
+fn branches_other_than_the_latest_keep_only_their_actions() {
+    let _guard = lock_allocator();
+    let mut session = Session::new(WorldOptions::with_members(5), 7).unwrap();
+    session.advance(30_000_000);
+    let rewind_and_write = |session: &mut Session, count: usize| {
+        for _ in 0..count {
+            session.seek(SimTime(session.now().0 - 1_000));
+            let (client, member, request) = (ClientId(1), NodeId(1), Request::put("name", "joe"));
+            session
+                .act(Action::Request {
+                    client,
+                    member,
+                    request,
+                })
+                .unwrap();
+            session.advance(20_000);
+        }
+    };
+    rewind_and_write(&mut session, 49);
+    let before = ALLOCATOR.current_usage();
+    rewind_and_write(&mut session, 150);
+    let per_branch = ALLOCATOR.current_usage().saturating_sub(before) / 150;
+    assert!(per_branch < 50_000, "{per_branch} bytes per branch");
+
+    // Wasm memory never shrinks, so the peak of a replay counts.
+    let saved = session.save();
+    drop(session);
+    ALLOCATOR.reset_peak_usage();
+    let before = ALLOCATOR.current_usage();
+    assert_eq!(saved.replay().unwrap().branches().count(), 200);
+    let peak = ALLOCATOR.peak_usage() - before;
+    assert!(peak < 20_000_000, "{peak} bytes");
 }

@@ -1,9 +1,10 @@
 //! The history of one branch of a session. Any past state of the branch can be reconstructed from it.
 
+use super::branch_actions::{ActionRecord, BranchActions, StoredAction};
 use super::hash::TraceHasher;
 use super::position::Position;
 use super::recording::RecordedAction;
-use super::run_state::{Operations, RunState};
+use super::run_state::RunState;
 use super::segment::{CACHED_SEGMENTS, Segment, merge_old_segments};
 use super::setup::Setup;
 use super::step_filter::{StepFilter, StepFilterSet};
@@ -88,6 +89,38 @@ impl BranchHistory {
     pub fn actions_from(&self, index: usize) -> impl Iterator<Item = RecordedAction> + '_ {
         let actions = self.actions.range(index, self.actions.len());
         actions.map(|record| record.to_recorded(&self.head_state.operations))
+    }
+
+    pub fn to_actions(&self) -> BranchActions {
+        BranchActions {
+            records: self.actions.clone(),
+            operations: self.head_state.operations.clone(),
+            end: self.end(),
+        }
+    }
+
+    /// Rebuilds the history of another branch of the same run, from the last checkpoint that both have in common.
+    pub fn replay_other_branch(&self, other: &BranchActions) -> BranchHistory {
+        let common = self.to_actions().last_common_step(other);
+        let (state, events) = self.restore_checkpoint(self.segment_at(SeekTarget::Step(common)));
+        let mut history = self.truncated_to(state, events);
+        for action in other.after(history.end().step) {
+            history.extend_to(action.position_before());
+            let is_accepted = history.execute_and_record(action.action).is_ok();
+            assert!(is_accepted, "replay diverged: recorded action was rejected");
+        }
+        history.extend_to(other.end);
+        history
+    }
+
+    /// Executes simulator events up to `position`, which a branch with the same actions has reached.
+    fn extend_to(&mut self, position: Position) {
+        while self.end().step < position.step && self.step() {}
+        self.advance_clock_without_events(position.time);
+        assert!(
+            self.end() == position,
+            "replay diverged: cannot reach a recorded position"
+        );
     }
 
     /// Returns the action at `index`, or `None` if the index is out of bounds.
@@ -466,44 +499,5 @@ mod tests {
                 assert!(joined[2] - joined[0] > max_steps, "{joined:?} of {end}");
             }
         }
-    }
-}
-
-/// An executed action and the position just after it.
-#[derive(Clone, Debug)]
-struct ActionRecord {
-    position: Position,
-    action: StoredAction,
-}
-
-/// An [`Action`] in compact form. Most actions are client requests, and the run's [`Operations`] list already holds
-/// everything about a request except its step number. Any other action is stored in full.
-#[derive(Clone, Debug)]
-enum StoredAction {
-    /// A client request, stored as an index into the run's [`Operations`].
-    Request(usize),
-    Other(Arc<Action>),
-}
-
-impl ActionRecord {
-    /// Reconstructs the full action. A client request is looked up in `operations`, which must list all requests of the
-    /// branch.
-    fn to_recorded(&self, operations: &Operations) -> RecordedAction {
-        let action = match &self.action {
-            StoredAction::Other(action) => (**action).clone(),
-            StoredAction::Request(index) => {
-                let operation = &operations[*index];
-                Action::Request {
-                    client: operation.client,
-                    member: operation.member,
-                    request: operation
-                        .request()
-                        .expect("the operation is a request")
-                        .clone(),
-                }
-            }
-        };
-        let Position { step, time } = self.position;
-        RecordedAction { step, time, action }
     }
 }

@@ -51,12 +51,15 @@
 //!
 //! - Only recent trace events are kept in memory. Reading older events, or seeking to an older position, replays part
 //!   of the run.
+//! - Only the current branch and the two before it keep their states. Switching to another branch, or comparing it,
+//!   replays it from where it leaves the current one.
 //! - A saved session contains no state, so restoring it simulates every step again.
 //! - A saved session is bounded by [`MAX_BRANCHES`], [`MAX_ACTIONS`], [`MAX_STEPS`] and [`MAX_TIME`], and a link by
 //!   [`MAX_LINK`].
 
 #![warn(missing_docs)]
 
+mod branch_actions;
 mod certainty;
 mod deprecated;
 mod hash;

@@ -309,7 +309,15 @@ impl Replayer {
     }
 
     fn open_next_branch(&mut self) -> Result<(), ReplayError> {
-        let branch = &self.saved.branches[self.branch_ids.len()];
+        // Replaying one of these branches a second time would exceed the step budget.
+        let remaining = &self.saved.branches[self.branch_ids.len()..];
+        let needed = remaining
+            .iter()
+            .filter_map(|it| it.parent)
+            .chain([self.saved.current]);
+        let needed = needed.filter_map(|index| self.branch_ids.get(index).copied());
+        self.session.pin_branches(needed.collect());
+        let branch = &remaining[0];
         let parent = branch.parent.unwrap_or(0);
         self.session.switch_branch(self.branch_ids[parent])?;
         self.session.seek_position(branch.fork);
@@ -331,6 +339,7 @@ impl Replayer {
 
     fn finish(mut self: Box<Self>) -> Result<Replay, ReplayError> {
         let playhead = self.saved.playhead;
+        self.session.pin_branches(Vec::new());
         self.session
             .switch_branch(self.branch_ids[self.saved.current])?;
         self.session.seek_position(playhead);

@@ -65,14 +65,13 @@ impl Session {
         let infos: Vec<_> = self.branches().collect();
         let index_of = |id: BranchId| infos.iter().position(|info| info.id == id);
         let branches = infos.iter().filter_map(|info| {
-            let history = self.branch_history(info.id).ok()?;
-            let before = history.count_actions_until(info.fork.step);
+            let actions = self.branch_actions(info.id).ok()?;
             let setup = Setup::actions_of(self.world()).filter(|_| info.parent.is_none());
             Some(SavedBranch {
                 name: info.name.clone(),
                 parent: info.parent.and_then(index_of),
                 fork: info.fork,
-                actions: setup.chain(history.actions_from(before)).collect(),
+                actions: setup.chain(actions.after(info.fork.step)).collect(),
                 end: info.end,
             })
         });

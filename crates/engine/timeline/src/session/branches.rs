@@ -2,15 +2,24 @@
 
 use super::Session;
 use super::nearby_checkpoints::NearbyCheckpoints;
+use crate::branch_actions::BranchActions;
 use crate::history::BranchHistory;
 use crate::position::Position;
 use quorum_base::phrase;
 use quorum_cluster::localized_enums;
 use quorum_sim::{SimTime, SmallMap};
+use std::borrow::Cow;
 use thiserror::Error;
 
 /// The maximum length of a branch name, in characters.
 pub(crate) const MAX_NAME_CHARS: usize = 60;
+
+/// The number of recently used branches that keep their history, including the current one. A lesson alternates between
+/// its own branch and the student's, and would otherwise replay one of them at each step.
+const CACHED_HISTORIES: usize = 3;
+
+/// The start of a generated branch name, which a number follows.
+const GENERATED_NAME_PREFIX: &str = "branch ";
 
 /// The identifier of a branch within a session. The ID of a deleted branch is never reused.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug)]
@@ -32,6 +41,15 @@ pub struct BranchInfo {
     pub end: Position,
     /// The number of actions on the branch, including those before the fork.
     pub actions: usize,
+}
+
+impl BranchInfo {
+    /// Returns whether the branch has a name such as `branch 2`, which a fork gets until it is renamed.
+    #[doc(hidden)]
+    pub fn is_unnamed(&self) -> bool {
+        let number = self.name.strip_prefix(GENERATED_NAME_PREFIX);
+        number.is_some_and(|it| it.bytes().all(|byte| byte.is_ascii_digit()))
+    }
 }
 
 localized_enums! {
@@ -58,6 +76,10 @@ localized_enums! {
 pub(super) struct Branches {
     by_id: SmallMap<BranchId, Branch>,
     current: BranchId,
+    /// The branches that were current most recently, latest first.
+    recent: Vec<BranchId>,
+    /// The branches that keep their history although they aren't recent.
+    pinned: Vec<BranchId>,
     /// The ID for the next branch, equal to the number of branches ever created.
     next_id: u32,
 }
@@ -67,7 +89,23 @@ struct Branch {
     name: String,
     parent: Option<BranchId>,
     fork: Position,
-    history: BranchHistory,
+    content: BranchContent,
+}
+
+#[derive(Clone, Debug)]
+enum BranchContent {
+    History(Box<BranchHistory>),
+    /// Only the actions, which take a small fraction of a history's memory.
+    Actions(BranchActions),
+}
+
+impl Branch {
+    fn end_and_action_count(&self) -> (Position, usize) {
+        match &self.content {
+            BranchContent::History(history) => (history.end(), history.count_actions()),
+            BranchContent::Actions(actions) => (actions.end, actions.records.len()),
+        }
+    }
 }
 
 impl Branches {
@@ -76,24 +114,64 @@ impl Branches {
             name: Session::FIRST_BRANCH.to_owned(),
             parent: None,
             fork: Position::START,
-            history,
+            content: BranchContent::History(Box::new(history)),
         };
         let mut all = SmallMap::default();
         all.insert(BranchId(0), first);
         Branches {
             by_id: all,
             current: BranchId(0),
+            recent: vec![BranchId(0)],
+            pinned: Vec::new(),
             next_id: 1,
         }
     }
 
     pub fn current_history(&self) -> &BranchHistory {
-        &self.by_id[&self.current].history
+        match &self.by_id[&self.current].content {
+            BranchContent::History(history) => history,
+            BranchContent::Actions(_) => unreachable!("the current branch has its history"),
+        }
     }
 
     pub fn current_history_mut(&mut self) -> &mut BranchHistory {
-        let current = self.by_id.get_mut(&self.current);
-        &mut current.expect("the current branch exists").history
+        match self.by_id.get_mut(&self.current).map(|it| &mut it.content) {
+            Some(BranchContent::History(history)) => history,
+            _ => unreachable!("the current branch has its history"),
+        }
+    }
+
+    fn content(&self, id: BranchId) -> Result<&BranchContent, BranchError> {
+        let branch = self.by_id.get(&id);
+        Ok(&branch.ok_or(BranchError::NoSuchBranch)?.content)
+    }
+
+    fn switch_to(&mut self, id: BranchId) -> Result<(), BranchError> {
+        if let BranchContent::Actions(actions) = self.content(id)? {
+            let history = self.current_history().replay_other_branch(actions);
+            if let Some(branch) = self.by_id.get_mut(&id) {
+                branch.content = BranchContent::History(Box::new(history));
+            }
+        }
+        self.set_current(id);
+        Ok(())
+    }
+
+    /// Makes `id` the current branch, and frees the histories that are neither recent nor pinned.
+    fn set_current(&mut self, id: BranchId) {
+        self.current = id;
+        self.recent
+            .retain(|it| *it != id && self.by_id.get(it).is_some());
+        self.recent.insert(0, id);
+        self.recent.truncate(CACHED_HISTORIES);
+        for (id, branch) in self.by_id.iter_mut() {
+            if let BranchContent::History(history) = &branch.content
+                && !self.recent.contains(id)
+                && !self.pinned.contains(id)
+            {
+                branch.content = BranchContent::Actions(history.to_actions());
+            }
+        }
     }
 
     /// Adds a branch that forks from the current branch at `fork`, and switches to it.
@@ -103,16 +181,16 @@ impl Branches {
             name: self.unused_name(),
             parent: Some(self.current),
             fork,
-            history,
+            content: BranchContent::History(Box::new(history)),
         };
         self.by_id.insert(id, branch);
         self.next_id += 1;
-        self.current = id;
+        self.set_current(id);
     }
 
     fn unused_name(&self) -> String {
         let numbers = self.next_id + 1..;
-        let mut names = numbers.map(|number| format!("branch {number}"));
+        let mut names = numbers.map(|number| format!("{GENERATED_NAME_PREFIX}{number}"));
         names
             .find(|name| !self.is_name_taken(name))
             .expect("some branch number is unused")
@@ -153,8 +231,8 @@ impl Session {
             name: branch.name.clone(),
             parent: branch.parent,
             fork: branch.fork,
-            end: branch.history.end(),
-            actions: branch.history.count_actions(),
+            end: branch.end_and_action_count().0,
+            actions: branch.end_and_action_count().1,
         })
     }
 
@@ -164,7 +242,7 @@ impl Session {
             .branches
             .by_id
             .values()
-            .map(|branch| branch.history.end());
+            .map(|branch| branch.end_and_action_count().0);
         ends.map(|end| end.time).max().unwrap_or_default()
     }
 
@@ -180,11 +258,8 @@ impl Session {
     /// # Errors
     /// Returns an error if the branch does not exist.
     pub fn switch_branch(&mut self, id: BranchId) -> Result<(), BranchError> {
-        if self.branches.by_id.get(&id).is_none() {
-            return Err(BranchError::NoSuchBranch);
-        }
         let now = self.now();
-        self.branches.current = id;
+        self.branches.switch_to(id)?;
         self.rewound = None;
         self.nearby_checkpoints = NearbyCheckpoints::default();
         self.seek(now);
@@ -224,8 +299,28 @@ impl Session {
         self.branches.delete(id)
     }
 
-    pub(crate) fn branch_history(&self, id: BranchId) -> Result<&BranchHistory, BranchError> {
-        let branch = self.branches.by_id.get(&id);
-        Ok(&branch.ok_or(BranchError::NoSuchBranch)?.history)
+    /// Returns the history of a branch, which is replayed if the branch has only its actions.
+    pub(crate) fn branch_history(
+        &self,
+        id: BranchId,
+    ) -> Result<Cow<'_, BranchHistory>, BranchError> {
+        Ok(match self.branches.content(id)? {
+            BranchContent::History(history) => Cow::Borrowed(history),
+            BranchContent::Actions(actions) => {
+                Cow::Owned(self.history().replay_other_branch(actions))
+            }
+        })
+    }
+
+    pub(crate) fn branch_actions(&self, id: BranchId) -> Result<BranchActions, BranchError> {
+        Ok(match self.branches.content(id)? {
+            BranchContent::History(history) => history.to_actions(),
+            BranchContent::Actions(actions) => actions.clone(),
+        })
+    }
+
+    /// Sets the branches that keep their history, however long ago they were current.
+    pub(crate) fn pin_branches(&mut self, ids: Vec<BranchId>) {
+        self.branches.pinned = ids;
     }
 }

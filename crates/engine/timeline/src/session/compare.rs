@@ -115,7 +115,7 @@ impl Session {
         at: SimTime,
     ) -> Result<Comparison, BranchError> {
         let (first, second) = (self.branch_history(first)?, self.branch_history(second)?);
-        let histories = [first, second];
+        let histories = [&*first, &*second];
         let traces =
             histories.map(|history| Trace::new(history, history.head_state().event_count, None));
         let diverged_at = first_difference(histories, traces);
@@ -129,22 +129,15 @@ impl Session {
         Ok(Comparison {
             first_difference: starts.map(Position::after_event).min(),
             facts: events,
-            differences: differences(&world_at(first, at), &world_at(second, at)),
+            differences: differences(&world_at(&first, at), &world_at(&second, at)),
         })
     }
 }
 
 /// Returns the index of the first trace event that differs between two branches.
-///
-/// The search starts where one branch ends or executes an action that the other doesn't. Up to there, the traces are
-/// identical because the simulation is deterministic.
 fn first_difference(histories: [&BranchHistory; 2], traces: [Trace<'_>; 2]) -> Option<usize> {
-    let [first, second] = histories.map(|history| history.actions_from(0));
-    let same = first.zip(second).take_while(|(a, b)| a == b);
-    let same = same.count();
-    let action_steps = histories.map(|history| history.action(same).map(|action| action.step - 1));
-    let ends = histories.map(|history| history.end().step);
-    let last_common_step = action_steps.into_iter().flatten().chain(ends).min()?;
+    let [first, second] = histories.map(BranchHistory::to_actions);
+    let last_common_step = first.last_common_step(&second);
     let mut position = histories[0].count_events_until_step(last_common_step);
     let [mut first_events, mut second_events] = traces.map(|trace| trace.iter_from(position));
     loop {

@@ -296,3 +296,64 @@ fn fork_discards_checkpoints_of_old_branch() {
         );
     }
 }
+
+/// Only the latest branches keep their history, so this switches to, compares and saves branches that must be replayed.
+#[test]
+fn old_branches_are_the_same_when_they_are_replayed_from_their_actions() {
+    let mut session = session_with_faults(1);
+    session.advance(20 * SECOND);
+    let state = |session: &Session| {
+        let markers = format!(
+            "{:?}",
+            session.summary().last_marker_at_or_before(session.now())
+        );
+        (
+            playhead_snapshot(session),
+            session.recording(),
+            session.trace_hash(),
+            markers,
+        )
+    };
+    let mut states = vec![(session.current_branch(), state(&session))];
+    for n in 1..12_u64 {
+        session
+            .switch_branch(states[n as usize * 7 % states.len()].0)
+            .unwrap();
+        session.seek(SimTime(session.end().time.0 * (n * 37 % 11) / 10));
+        session.fork();
+        for _ in 0..n % 3 {
+            let request = quorum_kv::Request::put("n", n.to_string());
+            session
+                .act(Action::Request {
+                    client: ClientId(1),
+                    member: NodeId(1 + n % 3),
+                    request,
+                })
+                .unwrap();
+            session.advance(n * SECOND + 1);
+        }
+        states.push((session.current_branch(), state(&session)));
+    }
+    session.delete_branch(states.remove(2).0).unwrap();
+    let saved = session.save();
+    let pair = [states[1].0, states[3].0];
+    let compared = session
+        .compare_branches(pair[0], pair[1], SimTime(SECOND))
+        .unwrap();
+    for (id, expected) in states.iter().chain(states.iter().rev()) {
+        session.switch_branch(*id).unwrap();
+        session.go_live();
+        assert!(state(&session) == *expected, "{id:?}");
+        assert_eq!(session.save().branches, saved.branches);
+    }
+    for id in pair {
+        session.switch_branch(id).unwrap();
+    }
+    assert_eq!(
+        session
+            .compare_branches(pair[0], pair[1], SimTime(SECOND))
+            .unwrap(),
+        compared
+    );
+    assert_eq!(saved.clone().replay().unwrap().save(), saved);
+}
