@@ -4,7 +4,7 @@ use bytes::Bytes;
 use quorum_kv::Store;
 
 /// A snapshot backup file, with the statistics that `snapshot status` prints.
-#[derive(Clone, PartialEq, Eq, Debug)]
+#[derive(Clone, PartialEq, Eq, Debug, Default)]
 pub struct SnapshotFile {
     pub hash: u32,
     /// The store's latest revision, or 0 if no key has ever been written.

@@ -1,7 +1,7 @@
 //! The files that belong to the simulation run: the static Pod manifests of the console's machine, and the snapshot
 //! backups that a script has saved.
 //!
-//! All other files belong to the console. They are shared by all machines, and aren't rewound or saved with the run.
+//! All other files belong to the console. They are shared by all machines and branches, and aren't rewound.
 
 use super::{Env, FsEntry};
 use crate::manifests::initial_state;

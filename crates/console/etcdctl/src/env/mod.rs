@@ -2,8 +2,10 @@
 
 mod files;
 mod machine;
+mod saved_files;
 
 pub(crate) use files::member_directory;
+pub(crate) use saved_files::StoredFile;
 
 use super::paths::HOME;
 use super::pki::Pem;

@@ -27,6 +27,7 @@ mod process;
 mod refusal;
 mod sed_in_place;
 mod service_steps;
+mod storage;
 mod streams;
 mod systemctl;
 mod utilities;
