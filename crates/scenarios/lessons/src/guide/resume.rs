@@ -3,9 +3,9 @@
 use super::sandbox::SandboxBranch;
 use super::{Guide, StepPhase};
 use crate::lesson::Lesson;
-use crate::play::play_and_seek_to_step;
+use crate::play::{PlayedStep, play_and_seek_to_step};
 use quorum_script::Failure;
-use quorum_timeline::Session;
+use quorum_timeline::{BranchId, Position, Session};
 
 impl Guide {
     /// Resumes a lesson at the given step in a restored session, keeping the goals already reached. The session is
@@ -45,31 +45,50 @@ impl Guide {
         if !is_same {
             return Ok(guide);
         }
-        let from = guide.played_step().from;
-        if guide.phase == StepPhase::Doing
-            && saved_branch != guide.played_lesson.branch
-            && saved_position >= from
-            && session.switch_branch(saved_branch).is_ok()
-            && session.recording().is_same_until(&run, from)
-        {
+        let PlayedStep { from, end, .. } = *guide.played_step();
+        let Some(fork) = fork_from_first_branch(saved_branch, session) else {
+            return Ok(guide);
+        };
+        let is_in_step = (from..=end).contains(&fork);
+        let is_sandbox = match guide.phase {
+            // A branch that leaves the lesson's run later includes the task's solution.
+            StepPhase::Doing => fork == from,
+            StepPhase::Finished => is_in_step,
+            _ => false,
+        };
+        if is_sandbox && saved_position >= fork && session.switch_branch(saved_branch).is_ok() {
             let unused = guide.sandbox.take();
-            session.seek_position(from);
+            session.seek_position(fork);
             guide.sandbox = Some(SandboxBranch {
-                action_count_at_fork: run.clone().truncated_to(from).actions_after_setup().len(),
+                action_count_at_fork: run.truncated_to(fork).actions_after_setup().len(),
                 ..SandboxBranch::new(session)
             });
             session.seek_position(saved_position);
             if let Some(unused) = unused {
                 unused.delete_if_untouched(session);
             }
+            return Ok(guide);
         }
-        // Also delete the student's saved branch if it has no actions of its own.
         let previous = session.branches().find(|info| info.id == saved_branch);
-        if let Some(previous) = previous.filter(|info| info.parent.is_some())
-            && previous.actions == run.truncated_to(previous.fork).actions_after_setup().len()
+        if previous
+            .is_some_and(|it| it.actions == run.truncated_to(it.fork).actions_after_setup().len())
         {
+            // The branch has no actions of its own.
             let _ = session.delete_branch(saved_branch);
+        } else if is_in_step && session.switch_branch(saved_branch).is_ok() {
+            // The student was exploring in this step.
+            session.seek_position(saved_position);
         }
         Ok(guide)
     }
+}
+
+/// Returns the position at which `branch` leaves the session's first branch, or `None` if it is that branch.
+fn fork_from_first_branch(branch: BranchId, session: &Session) -> Option<Position> {
+    let info = |id| session.branches().find(|it| it.id == id);
+    let ancestors = std::iter::successors(info(branch), |it| info(it.parent?));
+    ancestors
+        .filter(|it| it.parent.is_some())
+        .map(|it| it.fork)
+        .min()
 }
