@@ -94,15 +94,36 @@ impl Gradebook {
             self.homework_by_link.insert(link, graded);
         }
         let mut wanted = Vec::new();
-        for graded in self.homework_by_link.values().flatten() {
-            let name = &graded.homework.lesson;
-            if !self.lesson_statuses.contains_key(name) {
+        let lessons = self
+            .homework_by_link
+            .iter()
+            .filter_map(|(link, work)| match work {
+                Ok(work) => Some(work.homework.lesson.clone()),
+                Err(_) => Homework::lesson_in_link(link),
+            });
+        for name in lessons {
+            if !self.lesson_statuses.contains_key(&name) {
                 self.lesson_statuses
                     .insert(name.clone(), LessonStatus::Loading);
-                wanted.push(name.clone());
+                wanted.push(name);
             }
         }
         wanted
+    }
+
+    /// Returns the index of the assignment that a link is for, once that is known. A damaged link may still name its lesson.
+    pub(super) fn assignment_of(&self, link: &str) -> Option<usize> {
+        if let Ok(work) = self.homework_by_link.get(link)? {
+            return work.assignment_index;
+        }
+        let name = Homework::lesson_in_link(link)?;
+        if let LessonStatus::Loaded(index) = self.lesson_statuses.get(&name)? {
+            return Some(*index);
+        }
+        let others = self.homework_by_link.values().flatten();
+        others
+            .filter(|it| it.homework.lesson == name)
+            .find_map(|it| it.assignment_index)
     }
 
     /// Parses a submitted link, and registers the lesson embedded in it, if any. Appends that lesson's name, which is

@@ -1,6 +1,6 @@
 //! The teacher's grade book for homework submissions. `quorum::view` re-exports this crate as `submissions`.
 //!
-//! `responses` and `links` find the students and their links in pasted text, `gradebook` grades the links against an
+//! `responses`, `students` and `link_scanner` find the students and their links in pasted text, `gradebook` grades the links against an
 //! `assignment`, `table` arranges the results by student and task, and `tsv` exports them to a spreadsheet.
 //!
 //! This crate is internal. The docs of `quorum` say which items keep working.
@@ -10,9 +10,11 @@ mod deprecated;
 mod gradebook;
 mod link_scanner;
 mod responses;
+mod students;
 mod table;
 #[cfg(test)]
 mod tests;
+mod timestamps;
 mod tsv;
 
 pub use assignment::{Assignment, Column, completion_text};

@@ -1,6 +1,7 @@
 //! Parses the teacher's pasted text (spreadsheet rows, a form's CSV export or emails) into students and their links.
 
 use super::link_scanner::find_links;
+use super::timestamps::{self, DateTime};
 use csv_core::{ReadFieldResult, ReaderBuilder};
 use quorum_lessons::Homework;
 
@@ -8,6 +9,16 @@ use quorum_lessons::Homework;
 /// `HEADING_FILLER_WORDS`, so "Your full name" matches but "Course name" doesn't.
 const NAME_HEADING_WORDS: &str = "name names surname student nome sobrenome aluno aluna estudante";
 const HEADING_FILLER_WORDS: &str = "your full first last given family and s what is please seu completo primeiro e do da de o a qual é";
+
+/// Words that identify the heading of a student ID column. Any other word must be a name or a filler word, or in
+/// `ID_FILLER_WORDS`, so "Student number" matches but "Response ID" and "Number of leaders" don't.
+const ID_HEADING_WORDS: &str = "id number no nr n nº matriculation registration enrollment enrolment roll username login \
+    user sis uid netid matrícula matricula ra número numero registro identificação usuário nusp";
+const ID_FILLER_WORDS: &str = "university school campus code sua acadêmico usp";
+/// The headings by which an export of Microsoft Forms is known. Its first column, *ID*, numbers the responses.
+const NUMBERED_FORM_HEADINGS: [&str; 2] = ["Start time", "Hora de início"];
+/// The number of digits from which the cells of a column without a heading are taken for student IDs.
+const MIN_ID_DIGITS: usize = 4;
 
 /// One student's response: a spreadsheet row, or a link in an email.
 #[derive(Clone, PartialEq, Debug, Default)]
@@ -17,7 +28,11 @@ pub(super) struct FormResponse {
     pub name: String,
     /// The student's email address, which distinguishes students with the same name.
     pub email: String,
+    /// The heading, which may be empty, and the cell of each column that identifies the student.
+    pub ids: Vec<(String, String)>,
     pub timestamp: String,
+    /// The possible readings of `timestamp`.
+    pub times: Vec<DateTime>,
     /// The row's remaining cells, each prefixed with its column heading if there is one.
     pub other_cells: Vec<String>,
     pub links: Vec<String>,
@@ -34,14 +49,28 @@ pub(super) fn parse_responses(text: &str) -> Vec<FormResponse> {
     let cells: Vec<&[String]> = rows.iter().copied().filter(|row| row.len() > 1).collect();
     let headings = cells.first().copied().filter(|_| has_header_row(&cells));
     let names = name_columns(headings, &cells);
+    let ids = id_columns(headings, &cells);
     let rows = rows.into_iter().filter(|row| Some(*row) != headings);
     let responses = rows.flat_map(|row| match row {
         [line] => responses_from_links(line),
-        _ => vec![response_from_row(row, headings.unwrap_or_default(), &names)],
+        _ => vec![response_from_row(
+            row,
+            headings.unwrap_or_default(),
+            &names,
+            &ids,
+        )],
     });
-    responses
+    let mut responses: Vec<FormResponse> = responses
         .filter(|response| !response.name.is_empty() || !response.links.is_empty())
-        .collect()
+        .collect();
+    let column: Vec<&str> = responses.iter().map(|it| &it.timestamp[..]).collect();
+    for (times, response) in timestamps::parse_column(&column)
+        .into_iter()
+        .zip(&mut responses)
+    {
+        response.times = times;
+    }
+    responses
 }
 
 fn responses_from_links(text: &str) -> Vec<FormResponse> {
@@ -53,13 +82,21 @@ fn responses_from_links(text: &str) -> Vec<FormResponse> {
     find_links(text).into_iter().map(response).collect()
 }
 
-fn response_from_row(row: &[String], headings: &[String], names: &[usize]) -> FormResponse {
+fn response_from_row(
+    row: &[String],
+    headings: &[String],
+    names: &[usize],
+    ids: &[usize],
+) -> FormResponse {
     let mut response = FormResponse::default();
     let mut name = Vec::new();
     for (column, cell) in row.iter().enumerate().filter(|(_, cell)| !cell.is_empty()) {
         let found = find_links(cell);
         match headings.get(column).filter(|heading| !heading.is_empty()) {
             _ if !found.is_empty() => response.links.extend(found),
+            heading if ids.contains(&column) && !is_email(cell) => response
+                .ids
+                .push((heading.cloned().unwrap_or_default(), cell.clone())),
             // A form may record the student's name and also ask for it.
             _ if names.contains(&column) && names_overlap(cell, &name.join(" ")) => {}
             _ if names.contains(&column) && !is_email(cell) => name.push(&cell[..]),
@@ -76,7 +113,12 @@ fn response_from_row(row: &[String], headings: &[String], names: &[usize]) -> Fo
     }
     let link = response.links.first();
     let in_link = link.map_or_else(String::new, |link| Homework::student_in_link(link));
-    let mut candidates = [name.join(" "), in_link, response.email.clone()].into_iter();
+    let id = response
+        .ids
+        .first()
+        .map(|(_, id)| id.clone())
+        .unwrap_or_default();
+    let mut candidates = [name.join(" "), in_link, response.email.clone(), id].into_iter();
     response.name = candidates.find(|name| !name.is_empty()).unwrap_or_default();
     response
 }
@@ -141,7 +183,7 @@ fn find_header_row(records: &[Vec<String>]) -> Option<usize> {
         { records.iter() }.position(|row| row.iter().any(|cell| !find_links(cell).is_empty()))?;
     let width = records[first].len();
     { records[..first].iter() }.position(|row| {
-        width > 1 && row.len() == width && row.iter().any(|cell| is_name_heading(cell))
+        width > 1 && row.len() == width && row.iter().any(|cell| is_student_heading(cell))
     })
 }
 
@@ -155,17 +197,56 @@ fn has_header_row(rows: &[&[String]]) -> bool {
         lacks(is_timestamp) || lacks(is_email)
     };
     first.iter().all(|cell| find_links(cell).is_empty())
-        && (first.iter().any(|cell| is_name_heading(cell))
+        && (first.iter().any(|cell| is_student_heading(cell))
             || first.iter().zip(*second).any(is_unlike))
 }
 
+fn is_student_heading(heading: &str) -> bool {
+    is_name_heading(heading) || is_id_heading(heading) && heading.contains(' ')
+}
+
 fn is_name_heading(heading: &str) -> bool {
+    is_heading_with(heading, NAME_HEADING_WORDS, &[HEADING_FILLER_WORDS])
+}
+
+fn is_id_heading(heading: &str) -> bool {
+    let fillers = [NAME_HEADING_WORDS, HEADING_FILLER_WORDS, ID_FILLER_WORDS];
+    is_heading_with(&heading.replace("ID", " ID"), ID_HEADING_WORDS, &fillers)
+}
+
+/// Returns whether `heading` has one of the `keywords`, and otherwise only words of the `fillers`.
+fn is_heading_with(heading: &str, keywords: &str, fillers: &[&str]) -> bool {
     let is_in = |list: &str, word: &str| list.split(' ').any(|entry| entry == word);
     // Ignore a note in parentheses, as in "Name (as in the register)".
     let words = lowercase_words(heading.split('(').next().unwrap_or_default());
-    let is_name = |word: &String| is_in(NAME_HEADING_WORDS, word);
-    let is_allowed = |word: &String| is_name(word) || is_in(HEADING_FILLER_WORDS, word);
-    words.iter().any(is_name) && words.iter().all(is_allowed)
+    let is_keyword = |word: &String| is_in(keywords, word);
+    let is_allowed = |word: &String| is_keyword(word) || fillers.iter().any(|it| is_in(it, word));
+    words.iter().any(is_keyword) && words.iter().all(is_allowed)
+}
+
+/// Returns the indices of the columns that hold student IDs. Without headings, their cells must look like IDs.
+fn id_columns(headings: Option<&[String]>, rows: &[&[String]]) -> Vec<usize> {
+    if let Some(headings) = headings {
+        let is_numbered = headings
+            .iter()
+            .any(|it| NUMBERED_FORM_HEADINGS.contains(&&it[..]));
+        let columns = usize::from(is_numbered)..headings.len();
+        return columns
+            .filter(|column| is_id_heading(&headings[*column]))
+            .collect();
+    }
+    let is_id = |cell: &String| {
+        cell.bytes().filter(u8::is_ascii_digit).count() >= MIN_ID_DIGITS
+            && cell.bytes().all(|it| it.is_ascii_alphanumeric())
+    };
+    let width = rows.iter().map(|row| row.len()).max().unwrap_or(0);
+    (0..width)
+        .filter(|column| {
+            rows.iter()
+                .filter_map(|row| row.get(*column))
+                .all(|it| it.is_empty() || is_id(it))
+        })
+        .collect()
 }
 
 /// Returns the indices of the columns that hold student names. If no heading identifies them, picks the column that

@@ -3,6 +3,7 @@
 use super::assignment::{Assignment, Column, completion_text};
 use super::gradebook::{Gradebook, SubmittedHomework, TaskGrade};
 use super::responses::{FormResponse, lowercase_words, names_overlap};
+use super::students::{Student, group_by_student};
 use quorum_lessons::{Homework, SubmissionError};
 use quorum_view::wording::Wording;
 use quorum_words::tr;
@@ -29,7 +30,7 @@ pub struct GradeTable {
 #[derive(Clone, PartialEq, Debug, Default)]
 pub struct StudentRow {
     pub name: String,
-    /// The email address and timestamp from the student's form response.
+    /// The IDs, the email address and the timestamp from the student's latest form response for this lesson.
     pub details: Vec<String>,
     pub is_finished: bool,
     /// The student's completion status as text: "Finished", the missing parts, or the reason why there is no grade.
@@ -60,8 +61,11 @@ pub struct Cell {
 /// Builds one grade table for each lesson. The table with the most students comes first.
 pub fn build_grade_tables(book: &Gradebook) -> Vec<GradeTable> {
     let students = group_by_student(&book.responses);
-    let has = |student: &[&FormResponse], index: usize| {
-        valid_submissions(book, student).any(|work| work.assignment_index == Some(index))
+    let has = |student: &Student, index: usize| {
+        student
+            .responses
+            .iter()
+            .any(|it| is_for(book, it, Some(index)))
     };
     let count = |index: usize| students.iter().filter(|rows| has(rows, index)).count();
     let assignments = 0..book.assignments.len();
@@ -71,7 +75,7 @@ pub fn build_grade_tables(book: &Gradebook) -> Vec<GradeTable> {
         indices[..=most].rotate_right(1);
     }
     if indices.is_empty() && !students.is_empty() {
-        let row = |student: &Vec<&FormResponse>| student_row(book, student, None);
+        let row = |student: &Student| student_row(book, student, None);
         return vec![GradeTable {
             rows: students.iter().map(row).collect(),
             ..GradeTable::default()
@@ -82,33 +86,28 @@ pub fn build_grade_tables(book: &Gradebook) -> Vec<GradeTable> {
         let (present, absent): (Vec<_>, Vec<_>) = students
             .iter()
             .partition(|student| number == 0 || has(student, *index));
-        let row = |student: &&Vec<&FormResponse>| student_row(book, student, Some(*index));
+        let row = |student: &&Student| student_row(book, student, Some(*index));
         let mut rows: Vec<StudentRow> = present.iter().map(row).collect();
         (0..columns.len()).for_each(|column| flag_duplicates(&mut rows, column));
         GradeTable {
             title: lesson.title.clone(),
             columns: columns.clone(),
             rows,
-            absent: absent.iter().map(|rows| display_name(rows[0])).collect(),
+            absent: absent
+                .iter()
+                .map(|it| display_name(it.responses[0]))
+                .collect(),
         }
     };
     indices.iter().enumerate().map(table).collect()
 }
 
-/// Groups responses by student, in order of first appearance. Each response without a name is a group of its own.
-fn group_by_student(responses: &[FormResponse]) -> Vec<Vec<&FormResponse>> {
-    let mut students: Vec<Vec<&FormResponse>> = Vec::new();
-    let mut indices = BTreeMap::new();
-    for response in responses {
-        let key = match lowercase_words(&response.name).join(" ") {
-            name if name.is_empty() => format!("#{}", students.len()),
-            name => format!("{name} {}", response.email.to_lowercase()),
-        };
-        let index = *indices.entry(key).or_insert(students.len());
-        students.resize_with(students.len().max(index + 1), Vec::new);
-        students[index].push(response);
-    }
-    students
+/// Returns whether `response` has a link for the assignment at `index`, or for no known one if that is `None`.
+fn is_for(book: &Gradebook, response: &FormResponse, index: Option<usize>) -> bool {
+    response
+        .links
+        .iter()
+        .any(|link| book.assignment_of(link) == index)
 }
 
 fn display_name(response: &FormResponse) -> String {
@@ -135,7 +134,17 @@ fn valid_submissions<'a>(
 
 /// Builds a student's row for the assignment at `index`. If the student submitted several times, each step shows the
 /// latest written explanation and the latest simulation run, preferring runs that meet the goal.
-fn student_row(book: &Gradebook, student: &[&FormResponse], index: Option<usize>) -> StudentRow {
+fn student_row(book: &Gradebook, student: &Student, index: Option<usize>) -> StudentRow {
+    let (has_ambiguous_order, all_responses) = (student.has_ambiguous_order, &student.responses);
+    // The responses for other lessons have their own tables.
+    let is_relevant = |it: &&FormResponse| {
+        it.links.is_empty() || is_for(book, it, index) || is_for(book, it, None)
+    };
+    let student: &[&FormResponse] = &all_responses
+        .iter()
+        .copied()
+        .filter(is_relevant)
+        .collect::<Vec<_>>();
     let graded: Vec<&SubmittedHomework> = valid_submissions(book, student)
         .filter(|work| index.is_some() && work.assignment_index == index)
         .collect();
@@ -171,19 +180,35 @@ fn student_row(book: &Gradebook, student: &[&FormResponse], index: Option<usize>
     let has_column = |step: &Option<usize>| columns.iter().any(|column| Some(column.step) == *step);
     let explanations = all.explanations.iter();
     let unasked = explanations.filter_map(|(step, text)| (!has_column(step)).then_some(text));
-    let last = student[student.len() - 1];
-    let details = [&last.email, &last.timestamp].into_iter();
-    let details = details.filter(|detail| !detail.is_empty() && **detail != last.name);
-    let other = unasked.chain(&earlier).chain(&last.other_cells);
+    let last = all_responses[all_responses.len() - 1];
+    let handed_in = student
+        .iter()
+        .rfind(|it| is_for(book, it, index))
+        .or(student.last());
+    let ids = last
+        .ids
+        .iter()
+        .map(|(heading, id)| format!("{heading} {id}").trim().to_owned());
+    let details = ids
+        .chain([last.email.clone()])
+        .chain(handed_in.map(|it| it.timestamp.clone()));
+    let details = details.filter(|detail| !detail.is_empty() && *detail != last.name);
+    let other_cells = student.last().into_iter().flat_map(|it| &it.other_cells);
+    let other = unasked.chain(&earlier).chain(other_cells);
+    let mut remarks = link_remarks(book, &last.name, student, index);
+    if graded.len() > 1 {
+        remarks.push(tr!("proofs.several", n = graded.len()));
+        remarks.extend(has_ambiguous_order.then(|| tr!("proofs.unknown-order").to_owned()));
+    }
     StudentRow {
         name: display_name(last),
-        details: details.cloned().collect(),
+        details: details.collect(),
         is_finished: missing.as_ref().is_some_and(Vec::is_empty),
         standing: missing.map_or_else(
-            || no_result_reason(book, student).to_owned(),
+            || no_result_reason(book, student, student.len() < all_responses.len()).to_owned(),
             |missing| completion_text(&missing),
         ),
-        remarks: link_remarks(book, student, &graded),
+        remarks,
         cells: columns.iter().map(cell).collect(),
         other: other.cloned().collect(),
     }
@@ -194,23 +219,28 @@ fn meets_goal(run: Option<&(String, TaskGrade)>) -> bool {
 }
 
 /// Returns the text that explains why a student has no grade in a table.
-fn no_result_reason(book: &Gradebook, student: &[&FormResponse]) -> &'static str {
+fn no_result_reason(
+    book: &Gradebook,
+    student: &[&FormResponse],
+    has_other_responses: bool,
+) -> &'static str {
     let is_open = |work: &SubmittedHomework| work.assignment_index.is_none() && !work.needs_lesson;
     match link_parse_results(book, student).last() {
         _ if valid_submissions(book, student).any(is_open) => tr!("proofs.plays"),
+        None if has_other_responses => tr!("proofs.other-lesson"),
         None => tr!("proofs.no-proof"),
         Some(Ok(work)) if !work.needs_lesson => tr!("proofs.other-lesson"),
         Some(_) => tr!("proofs.not-judged"),
     }
 }
 
-/// Returns the warnings about a student's links. `graded` holds the student's submissions for the table's lesson.
+/// Returns the warnings about a student's links, except those for another assignment than the one at `index`.
 fn link_remarks(
     book: &Gradebook,
+    name: &str,
     student: &[&FormResponse],
-    graded: &[&SubmittedHomework],
+    index: Option<usize>,
 ) -> Vec<String> {
-    let name = &student[student.len() - 1].name;
     let remark = |link: &Result<SubmittedHomework, SubmissionError>| match link {
         Err(error) => Some(error.wording()),
         Ok(work) if work.needs_lesson => Some(tr!("proofs.no-lesson", name = work.homework.lesson)),
@@ -220,13 +250,12 @@ fn link_remarks(
             is_other.then(|| tr!("proofs.other-name", who = author))
         }
     };
-    let mut remarks: Vec<String> = link_parse_results(book, student)
-        .filter_map(remark)
+    let links = student.iter().flat_map(|response| &response.links);
+    let links = links.filter(|link| [index, None].contains(&book.assignment_of(link)));
+    let mut remarks: Vec<String> = links
+        .filter_map(|link| remark(book.homework_by_link.get(link)?))
         .collect();
     remarks.dedup();
-    if graded.len() > 1 {
-        remarks.push(tr!("proofs.several", n = graded.len()));
-    }
     remarks
 }
 
@@ -280,6 +309,11 @@ fn find_duplicates(
 }
 
 impl GradeTable {
+    /// Returns the size of the class, which includes the students who submitted nothing for this lesson.
+    pub fn student_count(&self) -> usize {
+        self.rows.len() + self.absent.len()
+    }
+
     /// Returns the number of students who have completed the entire assignment.
     pub fn finished_student_count(&self) -> usize {
         self.rows.iter().filter(|row| row.is_finished).count()

@@ -355,3 +355,155 @@ fn tsv_keeps_full_explanations_and_escapes_formulas() {
     );
     assert_eq!(to_tsv(&table(&text)), expected);
 }
+
+/// Returns links of two submissions that each solve one of the two tasks.
+fn one_task_each() -> [String; 2] {
+    [0, 2].map(|step| {
+        let mut work = homework("Ana Silva", 0, EXPLANATION);
+        work.runs.remove(&step);
+        link(&work)
+    })
+}
+
+#[test]
+fn students_with_different_ids_stay_apart() {
+    let [first, second] = one_task_each();
+    for heading in [
+        "Student ID",
+        "ID",
+        "StudentID",
+        "Student number",
+        "ID number",
+        "Matrícula",
+        "RA",
+        "Username",
+    ] {
+        let table = table(&format!(
+            "{heading},Name,Link\n1001,Ana Silva,{first}\n2002,Ana Silva,{second}\n"
+        ));
+        let details: Vec<String> = table.rows.iter().map(|it| it.details.concat()).collect();
+        assert_eq!(details, [1001, 2002].map(|id| format!("{heading} {id}")));
+        assert_eq!(table.finished_student_count(), 0);
+    }
+    assert_eq!(
+        table(&format!(
+            "s1001\tAna Silva\t{first}\ns2002\tAna Silva\t{second}\n"
+        ))
+        .rows
+        .len(),
+        2
+    );
+    let dotted =
+        format!("Matrícula;Nome;Link\n2021.1.0345;Ana;{first}\n2021.1.0346;Ana;{second}\n");
+    assert_eq!(table(&dotted).rows.len(), 2);
+}
+
+#[test]
+fn one_id_or_the_numbers_of_responses_keep_a_student_together() {
+    let [first, second] = one_task_each();
+    for [headings, a, b] in [
+        ["Student ID", "01001", "1001"],
+        ["Response ID", "1001", "2002"],
+        ["Number of leaders", "1", "2"],
+        ["ID,Start time", "1,2027-01-07 10:00", "2,2027-01-07 11:00"],
+    ] {
+        let text = format!("{headings},Name,Link\n{a},Ana Silva,{first}\n{b},Ana Silva,{second}\n");
+        assert_eq!(
+            results(&table(&text)),
+            ["Ana Silva: Finished."],
+            "{headings}"
+        );
+    }
+}
+
+#[test]
+fn latest_explanation_counts_whatever_the_order_of_the_input() {
+    let [old, new] = ["Withdrawn.", "Corrected."].map(|why| homework("Ana", 0, why));
+    let timed = |work: &Homework, time| work.to_link_with_time(time).unwrap();
+    let mut inputs = vec![[timed(&old, 100), timed(&new, 200)]];
+    for [before, after] in [
+        ["2027-01-07 10:00", "2027-01-08 09:00"],
+        ["31/12/2026 9:00", "02/01/2027 8:00"],
+        ["1/2/2027 11:00 AM", "1/2/2027 1:00 PM"],
+    ] {
+        inputs.push([
+            format!("{before}\tAna\t{}", link(&old)),
+            format!("{after}\tAna\t{}", link(&new)),
+        ]);
+    }
+    // The form's clock counts before the student's, which decides where the form's dates are ambiguous.
+    inputs.push([
+        format!("2027-01-07\tAna\t{}", timed(&old, 200)),
+        format!("2027-01-08\tAna\t{}", timed(&new, 100)),
+    ]);
+    inputs.push([
+        format!("01/02/2027\tAna\t{}", timed(&old, 100)),
+        format!("02/01/2027\tAna\t{}", timed(&new, 200)),
+    ]);
+    for [a, b] in inputs {
+        for text in [format!("{a}\n{b}"), format!("{b}\n{a}")] {
+            let row = &table(&text).rows[0];
+            assert_eq!(row.cells[1].explanation, "Corrected.", "{text}");
+            assert_eq!(
+                (&row.other[..], row.remarks.len()),
+                (&["In an earlier submission: Withdrawn.".to_owned()][..], 1)
+            );
+        }
+    }
+    let ambiguous = format!(
+        "01/02/2027\tAna\t{}\n02/01/2027\tAna\t{}",
+        link(&old),
+        link(&new)
+    );
+    assert!(table(&ambiguous).rows[0].remarks[1].contains("day/month or month/day"));
+}
+
+#[test]
+fn each_submission_has_its_own_lesson_and_time() {
+    let other = SharedLesson::new(&LESSON.replace("Crashes", "Other"));
+    let for_other = |by: &str| {
+        let work = Homework {
+            lesson: other.name(),
+            ..homework(by, 0, EXPLANATION)
+        };
+        link(&work) + &other.to_link().replace('#', "&")
+    };
+    let for_first = |by: &str| link(&homework(by, 0, EXPLANATION));
+    let cut = for_other("Eve");
+    let cut = &cut[..cut.find("&p=").unwrap() + 20];
+    let rows = [
+        ("01", "Ana", for_first("Ana")),
+        ("02", "Bo", for_first("Bo")),
+        ("03", "Ana", for_other("Ana")),
+        ("04", "Eve", cut.to_owned()),
+    ];
+    let rows = rows.map(|(minute, name, link)| format!("2027-01-08 10:{minute},{name},{link}\n"));
+    let tables = build_grade_tables(&gradebook(&format!(
+        "Timestamp,Name,Link\n{}",
+        rows.concat()
+    )));
+    let of = |title: &str| {
+        tables
+            .iter()
+            .find(|it| it.title.starts_with(title))
+            .unwrap()
+    };
+    assert_eq!(of("Crashes").rows[0].details, ["2027-01-08 10:01"]);
+    assert_eq!(of("Other").rows[0].details, ["2027-01-08 10:03"]);
+    let eve = |title| of(title).rows.iter().find(|it| it.name == "Eve");
+    assert_eq!(
+        eve("Other").unwrap().standing,
+        "This submission can't be graded."
+    );
+    assert!(
+        eve("Crashes")
+            .is_none_or(|it| it.remarks.is_empty() && it.standing.contains("another lesson"))
+    );
+    assert_eq!(
+        tables
+            .iter()
+            .map(GradeTable::student_count)
+            .collect::<Vec<_>>(),
+        [3, 3]
+    );
+}

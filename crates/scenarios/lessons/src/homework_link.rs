@@ -13,6 +13,9 @@ pub const MAX_EXPLANATION_CHARS: usize = 10_000;
 /// The URL fragment parameter of a homework link that holds the student's simulation runs and free-text answers.
 const STUDENT_WORK_PARAM: &str = "p";
 
+/// The URL fragment parameter with the time of the student's latest edit, in seconds since the Unix epoch.
+const TIME_PARAM: &str = "t";
+
 /// The separator between the entries of a homework link's payload. No entry contains it.
 const SEPARATOR: char = '\0';
 
@@ -84,6 +87,31 @@ impl Homework {
             link if link.len() > MAX_LINK => Err(OpenError::TooLongForALink(link.len())),
             link => Ok(link),
         }
+    }
+
+    /// Encodes the homework like [`Homework::to_link`], with the time by which a teacher's table orders resubmissions.
+    ///
+    /// # Errors
+    /// Fails if the fragment is longer than [`MAX_LINK`].
+    #[doc(hidden)]
+    pub fn to_link_with_time(&self, unix_seconds: u64) -> Result<String, OpenError> {
+        // It precedes the work, whose checksum then shows that an email client hasn't cut it.
+        let work = format!("&{STUDENT_WORK_PARAM}=");
+        Ok(self
+            .to_link()?
+            .replacen(&work, &format!("&{TIME_PARAM}={unix_seconds}{work}"), 1))
+    }
+
+    /// Returns the time that [`Homework::to_link_with_time`] has put into a link.
+    #[doc(hidden)]
+    pub fn time_in_link(link: &str) -> Option<u64> {
+        fragment_param(link, TIME_PARAM)?.parse().ok()
+    }
+
+    /// Returns the lesson's name from a homework link, even if the link is truncated after it.
+    #[doc(hidden)]
+    pub fn lesson_in_link(link: &str) -> Option<String> {
+        fragment_param(link.rsplit_once('&')?.0, "lesson")
     }
 
     /// Decodes a homework from a full URL or its fragment. A single [`Submission`] link yields a homework with one run.

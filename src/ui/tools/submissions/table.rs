@@ -21,7 +21,7 @@ pub fn view_table(
         Message::TableCopied(number, copy_field(&format!("#proofs-cells-{number}")))
     });
     let has_other = table.rows.iter().any(|row| !row.other.is_empty());
-    let total = table.rows.len();
+    let total = table.student_count();
     let columns = table.columns.iter().enumerate().map(|(index, column)| {
         html! {
             <th scope="col" data-asks={column.question.is_some().to_string()}>
