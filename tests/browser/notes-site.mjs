@@ -30,7 +30,7 @@ const STUB = `<!doctype html><script>
 export const fence = (script) => `<pre><code class="language-quorum">${script}\n</code></pre>`;
 
 /** Returns the Markdown of `block` as *Download with images* writes it. */
-export const illustratedMarkdown = (block, alt, url) => `![${alt}](${url})\n\n<details data-quorum markdown="1">\n<summary>Script</summary>\n\n${block}\n\n</details>`;
+export const illustratedMarkdown = (block, alt, url, stamp = '01234567-89abcdef') => `![${alt}](${url})\n\n<details data-quorum="${stamp}" markdown="1">\n<summary>Script</summary>\n\n${block}\n\n</details>`;
 
 /**
  * Opens a page with `body` in a column of 624 px. Like Python's http.server, the server sends `Last-Modified` but no `Cache-Control`.

@@ -1,12 +1,10 @@
 //! Finds the `quorum` code blocks of a Markdown document, as CommonMark defines them.
 
-use pulldown_cmark::{CodeBlockKind, Event, Parser, Tag, TagEnd};
+use pulldown_cmark::{CodeBlockKind, Event, LinkType, Parser, Tag, TagEnd};
 use std::ops::Range;
 
 /// The start of the element that holds a block below its image. `embed/blocks/illustration.js` looks for it too.
 pub(crate) const DETAILS_START: &str = "<details data-quorum";
-/// The end of the folder in the URL of an exported image, which tells it from the author's own images.
-pub(crate) const IMAGE_FOLDER_END: &str = "-images/";
 
 /// A fenced code block whose language is `quorum`.
 #[derive(Clone, PartialEq, Eq, Debug)]
@@ -24,8 +22,16 @@ pub struct CodeBlock {
     pub(crate) is_first: bool,
     /// The offset of the [`DETAILS_START`] just above the block, if an export has put it there.
     pub(crate) details: Option<usize>,
-    /// The bytes and the URL of the exported image just above that.
-    pub(crate) image: Option<(Range<usize>, String)>,
+    /// The images between the previous block and this one.
+    pub(crate) images_above: Vec<ImageReference>,
+}
+
+/// An image whose URL is written in place, in Markdown or as an `<img>`.
+#[derive(Clone, PartialEq, Eq, Debug)]
+pub(crate) struct ImageReference {
+    pub url: Range<usize>,
+    /// The bytes of a Markdown image's alt text, and that text without its escapes.
+    pub alt: Option<(Range<usize>, String)>,
 }
 
 /// Returns the blocks in their order, including those in lists and quotes, but not those inside another fence or in the
@@ -36,10 +42,12 @@ pub fn find_code_blocks(markdown: &str) -> Vec<CodeBlock> {
     let (mut blocks, mut open) = (Vec::new(), None::<CodeBlock>);
     let (mut line, mut counted) = (1, 0);
     // The context that the latest events give a block which comes next.
-    let (mut is_first, mut details, mut image) = (true, None, None);
+    let (mut is_first, mut details) = (true, None);
+    let mut images = ImageCollector::default();
     for (event, range) in Parser::new(&text[body..]).into_offset_iter() {
         let range = body + range.start..body + range.end;
         let starts_container = matches!(event, Event::Start(Tag::Item | Tag::BlockQuote(_)));
+        images.visit(&event, &range, &text);
         match event {
             Event::Start(Tag::CodeBlock(CodeBlockKind::Fenced(info))) if is_quorum(&info) => {
                 line += text[counted..range.start].matches('\n').count();
@@ -50,7 +58,7 @@ pub fn find_code_blocks(markdown: &str) -> Vec<CodeBlock> {
                     range: counted..line_end(&text, counted),
                     is_closed: false,
                     is_first,
-                    image: details.and(image.take()),
+                    images_above: images.take_before(details.unwrap_or(range.start)),
                     details: details.take(),
                 });
             }
@@ -66,21 +74,75 @@ pub fn find_code_blocks(markdown: &str) -> Vec<CodeBlock> {
                 }
                 blocks.push(block);
             }
-            Event::Start(Tag::Image { dest_url, .. }) if dest_url.contains(IMAGE_FOLDER_END) => {
-                (details, image) = (None, Some((range, dest_url.to_string())))
-            }
             Event::Start(Tag::HtmlBlock) if is_open_details(&text[range.clone()]) => {
                 details = text[range.start..].find('<').map(|it| range.start + it)
             }
             Event::End(TagEnd::HtmlBlock | TagEnd::Paragraph | TagEnd::Link) => {}
             Event::Html(_) | Event::Text(_) if details.is_some() => {}
-            // The events of an image's alt text.
-            _ if image.as_ref().is_some_and(|it| range.end <= it.0.end) => {}
-            _ => (details, image) = (None, None),
+            _ => details = None,
         }
         is_first = starts_container;
     }
     blocks
+}
+
+#[derive(Default)]
+struct ImageCollector {
+    found: Vec<ImageReference>,
+    /// The alt text so far, while the parser is inside an image.
+    alt: Option<(Range<usize>, String)>,
+}
+
+impl ImageCollector {
+    fn take_before(&mut self, offset: usize) -> Vec<ImageReference> {
+        self.found
+            .drain(..)
+            .filter(|it| it.url.end <= offset)
+            .collect()
+    }
+
+    fn visit(&mut self, event: &Event, range: &Range<usize>, text: &str) {
+        const SOURCE: &str = " src=\"";
+        match (event, &mut self.alt) {
+            (
+                Event::Start(Tag::Image {
+                    link_type: LinkType::Inline,
+                    ..
+                }),
+                _,
+            ) => {
+                let start = range.start + "![".len();
+                self.alt = Some((start..start, String::new()));
+            }
+            (Event::End(TagEnd::Image), Some((alt, _))) => {
+                if let Some(at) = text[alt.end..range.end].find("](") {
+                    alt.end += at;
+                    let url = text[alt.end + "](".len()..range.end].trim_start_matches([' ', '<']);
+                    let (start, length) =
+                        (range.end - url.len(), url.find([' ', '>', ')', '\r', '\n']));
+                    let (url, alt) = (start..start + length.unwrap_or(0), self.alt.clone());
+                    self.found.push(ImageReference { url, alt });
+                }
+                self.alt = None;
+            }
+            (_, Some((bytes, plain))) => {
+                bytes.end = bytes.end.max(range.end);
+                *plain += if let Event::Text(part) | Event::Code(part) = event {
+                    part
+                } else {
+                    " "
+                };
+            }
+            (Event::Html(_) | Event::InlineHtml(_), None) => {
+                for (at, _) in text[range.clone()].match_indices(SOURCE) {
+                    let start = range.start + at + SOURCE.len();
+                    let url = start..start + text[start..range.end].find('"').unwrap_or(0);
+                    self.found.push(ImageReference { url, alt: None });
+                }
+            }
+            _ => {}
+        }
+    }
 }
 
 /// Replaces each CR that ends a line by itself, which the parser doesn't accept everywhere. All offsets stay.

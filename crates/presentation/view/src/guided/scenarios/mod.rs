@@ -37,7 +37,7 @@ pub use handout::{Handout, HandoutLoader, HandoutPanel};
 pub use loader::ScriptLoader;
 #[doc(hidden)]
 pub use markdown::{CodeBlock, find_code_blocks};
-pub(crate) use markdown::{DETAILS_START, IMAGE_FOLDER_END};
+pub(crate) use markdown::{DETAILS_START, ImageReference};
 pub use paper::PaperOpening;
 #[doc(hidden)]
 pub use paper::{FIGURE_8_PANELS, figure_caption, find_panel, follows_script, is_figure_8};

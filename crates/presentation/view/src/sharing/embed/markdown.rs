@@ -14,16 +14,19 @@ const URL_ESCAPE_SET: &AsciiSet = &CONTROLS
 
 /// Returns the Markdown for the image `file`, as a link to `url` if there is one. `alt` can be any text.
 pub fn markdown_image(alt: &str, file: &str, url: Option<&str>) -> String {
-    let encode = |url| utf8_percent_encode(url, URL_ESCAPE_SET);
-    let image = format!("![{}]({})", escape_text(alt), encode(file));
+    let image = format!("![{}]({})", escape_text(alt), escape_url(file));
     match url {
-        Some(url) => format!("[{image}]({})", encode(url)),
+        Some(url) => format!("[{image}]({})", escape_url(url)),
         None => image,
     }
 }
 
+pub(crate) fn escape_url(url: &str) -> String {
+    utf8_percent_encode(url, URL_ESCAPE_SET).to_string()
+}
+
 /// Escapes the markup of Markdown and its extensions, and the braces of MDX and of templates.
-fn escape_text(text: &str) -> String {
+pub(crate) fn escape_text(text: &str) -> String {
     let mut escaped = String::new();
     let mut characters = text.chars().peekable();
     while let Some(character) = characters.next() {

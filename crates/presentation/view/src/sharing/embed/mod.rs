@@ -6,6 +6,7 @@ mod poster;
 pub use crate::deprecated::embed::*;
 #[doc(hidden)]
 pub use markdown::markdown_image;
+pub(crate) use markdown::{escape_text, escape_url};
 pub use poster::{cut_links_url_value, roles_url_value};
 
 use crate::text::wording::Wording;

@@ -1,10 +1,9 @@
 //! A Markdown file that an author has opened, and the images of its blocks.
 
+use super::exported_image::{EarlierExport, IMAGE_FOLDER_END, stem_of};
 use super::file_names::{distinct_stem, file_stem};
-use super::rewrite::with_images;
-use crate::guided::scenarios::{BlockReview, CodeBlock, IMAGE_FOLDER_END, find_code_blocks};
-use crate::sharing::embed::markdown_image;
-use percent_encoding::percent_decode_str;
+use super::rewrite::{IllustratedBlock, with_images};
+use crate::guided::scenarios::{BlockReview, CodeBlock, find_code_blocks};
 use quorum_words::tr;
 
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Default)]
@@ -135,27 +134,57 @@ impl NotesFile {
         self.name.rsplit_once('.').map_or(&self.name, |it| it.0)
     }
 
+    /// Returns whether the file consists of exactly these bytes.
+    pub fn has_content(&self, bytes: &[u8]) -> bool {
+        self.text.as_bytes() == bytes
+    }
+
+    /// Each file has a folder of its own, so the same title in the notes beside it overwrites nothing.
+    fn image_folder(&self) -> String {
+        file_stem(self.stem()).unwrap_or_else(|| "notes".to_owned()) + IMAGE_FOLDER_END
+    }
+
+    fn earlier_export<'a>(
+        &'a self,
+        block: &'a CodeBlock,
+        title: &str,
+    ) -> Option<EarlierExport<'a>> {
+        EarlierExport::find(&self.text, block, &self.image_folder(), title)
+    }
+
+    fn earlier_url<'a>(&'a self, block: &'a CodeBlock, title: &str) -> Option<&'a str> {
+        Some(&self.text[self.earlier_export(block, title)?.image?.url.clone()])
+    }
+
     /// Returns the format that an earlier export was asked for, as far as its images show it.
     pub fn earlier_format(&self) -> Option<ImageFormat> {
-        let urls = || self.blocks.iter().filter_map(|it| it.image.as_ref());
+        let urls: Vec<&str> = self
+            .blocks
+            .iter()
+            .filter_map(|it| self.earlier_url(it, ""))
+            .collect();
         // A block falls back only to a later format.
         let mut formats = ImageFormat::ALL.into_iter();
-        formats.find(|format| urls().any(|(_, url)| url.ends_with(format.extension())))
+        formats.find(|format| urls.iter().any(|url| url.ends_with(format.extension())))
     }
 
     /// Returns the path of each block's image without an extension, or `None` for a block that has an error.
-    ///
-    /// Each file has a folder of its own, so the same title in the notes beside it overwrites nothing.
     pub fn image_paths(&self, reviews: &[BlockReview]) -> Vec<Option<String>> {
-        let folder = file_stem(self.stem()).unwrap_or_else(|| "notes".to_owned());
+        let folder = self.image_folder();
         let blocks = || self.blocks.iter().zip(reviews);
-        // A block with an error keeps the image that it has.
-        let kept = blocks().filter(|(_, review)| !review.errors.is_empty());
-        let mut taken: Vec<String> = kept.filter_map(|it| earlier_stem(it.0)).collect();
+        let replaced = blocks().filter(|(_, review)| review.errors.is_empty());
+        let replaced =
+            replaced.filter_map(|(block, review)| self.earlier_url(block, &review.title));
+        let replaced: Vec<String> = replaced.map(stem_of).collect();
+        // Unpacking the zip must not overwrite the author's own images in that folder, nor that of a block with an error.
+        let mentioned = self.text.split(&folder).skip(1);
+        let mentioned =
+            mentioned.map(|it| stem_of(it.split(['.', '/']).next().unwrap_or(it)).to_lowercase());
+        let mut taken: Vec<String> = mentioned.filter(|it| !replaced.contains(it)).collect();
         let paths = blocks().map(|(_, review)| {
             review.errors.is_empty().then(|| {
                 let stem = distinct_stem(&review.title, &taken);
-                let path = format!("{folder}{IMAGE_FOLDER_END}{stem}");
+                let path = format!("{folder}{stem}");
                 taken.push(stem);
                 path
             })
@@ -163,18 +192,24 @@ impl NotesFile {
         paths.collect()
     }
 
+    /// Returns whether the block at `index` keeps an alt text that may no longer describe its new `image`.
+    pub fn keeps_outdated_alt(&self, index: usize, image: &BlockImage) -> bool {
+        let earlier = self.earlier_export(&self.blocks[index], &stem_of(&image.path));
+        earlier.is_some_and(|it| it.keeps_outdated_alt(&image.alt))
+    }
+
     /// Returns the file with each block below its image. A block that has none in `images` stays as it is.
     pub fn illustrated(&self, images: &[Option<BlockImage>]) -> String {
         let blocks = self.blocks.iter().zip(images).filter_map(|(block, image)| {
             let BlockImage { path, alt } = image.as_ref()?;
-            Some((block, markdown_image(alt, path, None)))
+            let earlier = self.earlier_export(block, &stem_of(path));
+            Some(IllustratedBlock {
+                block,
+                earlier,
+                path,
+                alt,
+            })
         });
         with_images(&self.text, blocks)
     }
-}
-
-fn earlier_stem(block: &CodeBlock) -> Option<String> {
-    let name = block.image.as_ref()?.1.rsplit('/').next()?;
-    let stem = percent_decode_str(name.rsplit_once('.')?.0);
-    Some(stem.decode_utf8_lossy().into_owned())
 }

@@ -1,6 +1,7 @@
 //! Markdown notes with code blocks: a run as a block, and a file's blocks as images.
 
 mod block_writer;
+mod exported_image;
 mod file;
 mod file_names;
 mod rewrite;

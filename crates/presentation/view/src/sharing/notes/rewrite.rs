@@ -1,25 +1,48 @@
 //! Puts an image above each code block of a Markdown text, and the block into a closed `<details>`.
 //!
-//! Apart from the image of an earlier export, this only inserts text. The new lines continue the block's list items and
+//! Apart from the URL, the generated alt text and the stamp of an earlier export, this only inserts text. The new lines continue the block's list items and
 //! quotes, and have its line ending.
 
+use super::exported_image::{EarlierExport, stamp};
 use crate::guided::scenarios::{CodeBlock, DETAILS_START};
+use crate::sharing::embed::{escape_text, escape_url, markdown_image};
 use quorum_base::escape_markup;
 use quorum_words::tr;
+
+/// A block, and the path and the alt text of its new image.
+pub(super) struct IllustratedBlock<'a> {
+    pub block: &'a CodeBlock,
+    pub earlier: Option<EarlierExport<'a>>,
+    pub path: &'a str,
+    pub alt: &'a str,
+}
 
 /// Returns `text` with the Markdown of an image above each of `blocks`, which must be in their order.
 pub(super) fn with_images<'a>(
     text: &str,
-    blocks: impl Iterator<Item = (&'a CodeBlock, String)>,
+    blocks: impl Iterator<Item = IllustratedBlock<'a>>,
 ) -> String {
     let (mut result, mut copied) = (String::new(), 0);
     let mut replace = |start: usize, end: usize, new: &str| {
         result.extend([&text[copied..start], new]);
         copied = end;
     };
-    for (block, image) in blocks {
-        if let Some((earlier, _)) = &block.image {
-            replace(earlier.start, earlier.end, &image);
+    for IllustratedBlock {
+        block,
+        earlier,
+        path,
+        alt,
+    } in blocks
+    {
+        let stamp = format!("=\"{}\"", stamp(path, alt));
+        if let Some(earlier) = &earlier
+            && let Some(image) = earlier.image
+        {
+            if let Some(range) = earlier.replaceable_alt(alt) {
+                replace(range.start, range.end, &escape_text(alt));
+            }
+            replace(image.url.start, image.url.end, &escape_url(path));
+            replace(earlier.stamp_range.start, earlier.stamp_range.end, &stamp);
             continue;
         }
         let (start, end) = (block.details.unwrap_or(block.range.start), block.range.end);
@@ -29,13 +52,15 @@ pub(super) fn with_images<'a>(
         if !block.is_first && !is_blank(line.above.rsplit(['\n', '\r']).next()) {
             replace(line.above.len(), line.above.len(), &line.blank());
         }
-        replace(start, start, &format!("{image}{gap}"));
-        if block.details.is_some() {
+        replace(start, start, &(markdown_image(alt, path, None) + &gap));
+        if let Some(earlier) = earlier {
+            replace(earlier.stamp_range.start, earlier.stamp_range.end, &stamp);
             continue;
         }
         // Without the attribute `markdown`, Jekyll takes the fence for text.
         let summary = escape_markup(tr!("scenario.script"));
-        let details = format!("{DETAILS_START} markdown=\"1\">{next}<summary>{summary}</summary>");
+        let details =
+            format!("{DETAILS_START}{stamp} markdown=\"1\">{next}<summary>{summary}</summary>");
         replace(start, start, &(details + &gap));
         if !block.is_closed {
             replace(end, end, &(next + opening_fence(&text[start..])));

@@ -27,6 +27,15 @@ fn export(text: &str) -> String {
     export_with(text, ImageFormat::Gif, "Alt")
 }
 
+/// Removes the stamps, whose hashes no test spells out.
+fn unstamped(text: &str) -> String {
+    let mut parts = text.split("data-quorum=\"");
+    let first = parts.next().unwrap().to_owned();
+    parts.fold(first, |all, part| {
+        all + "data-quorum" + part.split_once('"').unwrap().1
+    })
+}
+
 fn block(title: &str) -> String {
     format!("```quorum\n# {title}\nstart 1 member\n```\n")
 }
@@ -42,15 +51,15 @@ fn block_goes_into_closed_details_below_its_image() {
         ```quorum\n# One\nstart 1 member\n```\n\n</details>\n\nEnd";
     for ending in ["\n", "\r\n", "\r"] {
         let [before, after] = [&before[..], after].map(|it| it.replace('\n', ending));
-        assert_eq!(export(&before), after);
-        assert_eq!(export(&after), after);
+        assert_eq!(unstamped(&export(&before)), after);
+        assert_eq!(export(&after), export(&before));
     }
 }
 
 #[test]
 fn block_in_a_list_in_a_quote_stays_there() {
     assert_eq!(
-        export("> 1. ~~~~quorum\n>    start 1 member\n> 2. Next"),
+        unstamped(&export("> 1. ~~~~quorum\n>    start 1 member\n> 2. Next")),
         "> 1. ![Alt](my-notes-images/cluster.gif)\n>\n>    <details data-quorum markdown=\"1\">\n\
          >    <summary>Script</summary>\n>\n>    ~~~~quorum\n>    start 1 member\n>    ~~~~\n>\n>    </details>\n>\n> 2. Next"
     );
@@ -129,7 +138,7 @@ fn random_documents_only_gain_an_image_and_details_for_each_block() {
             "{context}"
         );
         assert_eq!(export(&result), result, "{context}");
-        let [before, after] = [&text, &result].map(|it| structure(it).join(" "));
+        let [before, after] = [&text, &result].map(|it| structure(&unstamped(it)).join(" "));
         let start = "Alt <details data-quorum markdown=\"1\"> <summary>Script</summary> code start 1 member </details>";
         assert_eq!(
             after.matches(start).count(),
@@ -160,7 +169,10 @@ fn second_export_changes_only_the_images() {
     let expected = renamed
         .replace("old.gif", "new.gif")
         .replace(".gif", ".svg");
-    assert_eq!(second, expected.replace("[Alt]", r"[A \*b\*]"));
+    assert_eq!(
+        unstamped(&second),
+        unstamped(&expected).replace("[Alt]", r"[A \*b\*]")
+    );
     assert_eq!(open(&second).earlier_format(), Some(ImageFormat::Svg));
     assert_eq!(export(&second), export(&renamed));
 }
@@ -175,6 +187,87 @@ fn link_around_an_image_and_the_authors_own_image_stay() {
     assert_eq!(
         export(&first.replace(image, own)),
         format!("{own}\n\n{first}")
+    );
+}
+
+#[test]
+fn image_is_replaced_behind_a_caption_or_attributes() {
+    let (first, image) = (export(&block("A")), "![Alt](my-notes-images/a.gif)");
+    for edited in [
+        "![Alt](my-notes-images/a.gif)\n\n*Figure 1: a split vote.*",
+        "![Alt](my-notes-images/a.gif){width=60%}\n: Caption\n\n![Mine](my-notes-images/mine.png)",
+        "![Alt](<my-notes-images/a.gif> \"A title\")",
+        "<img width=\"300\" src=\"my-notes-images/a.gif\" alt=\"Mine\">",
+    ] {
+        let text = first.replace(image, edited);
+        let expected = unstamped(&text).replace("a.gif", "a.svg");
+        assert_eq!(
+            unstamped(&export_with(&text, ImageFormat::Svg, "New")),
+            expected.replace("[Alt]", "[New]")
+        );
+        // Without a stamp, the alt text may be the author's.
+        assert_eq!(
+            unstamped(&export_with(&unstamped(&text), ImageFormat::Svg, "New")),
+            expected
+        );
+    }
+}
+
+#[test]
+fn edited_alt_text_stays_until_it_is_deleted() {
+    let first = export_with(&block("A"), ImageFormat::Gif, "One *two* three");
+    let again = |text: &str| export_with(text, ImageFormat::Gif, "New");
+    let is_reported = |text: &str, alt: &str| {
+        open(text).keeps_outdated_alt(
+            0,
+            &BlockImage::new("my-notes-images/a", ImageFormat::Gif, alt.to_owned()),
+        )
+    };
+    let edited = first.replace("three", "`mine` [too]");
+    assert_eq!(unstamped(&again(&again(&edited))), unstamped(&edited));
+    assert!(
+        is_reported(&edited, "New")
+            && !is_reported(&edited, "One *two* three")
+            && !is_reported(&first, "New")
+    );
+    for unedited in [
+        first.replace(" three", "\nthree"),
+        first.replace(r"One \*two\* three", ""),
+    ] {
+        assert_eq!(again(&unedited), again(&block("A")));
+    }
+}
+
+#[test]
+fn authors_image_in_a_folder_of_images_is_neither_replaced_nor_overwritten() {
+    let (first, image) = (export(&block("A")), "![Alt](my-notes-images/a.gif)");
+    for own in [
+        "![Mine](lecture-images/whiteboard.png)",
+        "![Mine](my-notes-images/whiteboard.png)",
+    ] {
+        let text = first.replace(image, own);
+        for text in [unstamped(&text), text] {
+            assert_eq!(export(&text), format!("{own}\n\n{first}"));
+        }
+    }
+    let later = format!("{}\n![Mine](my-notes-images/A.gif)", block("A"));
+    assert_eq!(
+        paths(&open(&later)),
+        [Some("my-notes-images/a-2".to_owned())]
+    );
+    assert_eq!(export(&export(&later)), export(&later));
+}
+
+#[test]
+fn export_of_30e06466_gets_a_new_image_also_after_its_title_has_changed() {
+    let released = include_str!("../../../../../../tests/released/stored/notes-30e06466.txt");
+    let text = released
+        .replace("notes-images", "my-notes-images")
+        .replace("# One write", "# Renamed");
+    assert_eq!(open(&text).earlier_format(), Some(ImageFormat::Svg));
+    assert_eq!(
+        unstamped(&export(&text)),
+        text.replace("one-write.svg", "renamed.gif")
     );
 }
 
