@@ -95,7 +95,8 @@ addEventListener('message', ({ source, data }) => {
   // Only the first answer is a guess.
   if (data.event === 'answer') kept.points[step] ??= Number(data.right);
   if (data.event === 'goal') kept.points[step] = 1;
-  if (data.event === 'end') kept.done = true;
+  // A student can skip to the end, so that completes only a lesson without questions and tasks.
+  if (data.event === 'end' && asking === 0) kept.done = true;
   report();
 });
 

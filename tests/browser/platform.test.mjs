@@ -74,6 +74,17 @@ async function answer(frame, lesson, step, isRight) {
   await frame.locator('button.choice').nth(answers.findIndex((line) => line.startsWith('+') === isRight)).click();
 }
 
+/** Opens the last step, and completes its task. */
+async function solveTask(frame) {
+  await frame.getByRole('button', { name: /^Step 4/ }).click();
+  for (const member of [4, 5]) {
+    await frame.locator(`.member[data-member="${member}"]`).click();
+    await frame.getByRole('button', { name: 'Crash', exact: true }).click();
+  }
+  await frame.locator('[data-press=write-a]').click();
+  await expect(frame.locator('.goal[data-reached=true]')).toHaveCount(2, { timeout: 60_000 });
+}
+
 /** Saves the lesson that the page shows, and returns the files of its package. */
 async function saved(page) {
   await openShare(page, 'Embed');
@@ -109,10 +120,10 @@ pageTest('a lesson begins, is left, goes on and ends, and its score is the share
   await frame.getByRole('button', { name: /^Step 4/ }).click();
   await frame.locator('.goal').first().waitFor();
   await frame.locator('#lesson-next').click();
-  await until(page, () => API.cmi.core.lesson_status === 'completed');
   // Behind its end there is no other lesson, and no course.
   await frame.locator('#lesson-next').waitFor({ state: 'detached' });
-  assert.equal((await known(page)).core.score.raw, '33');
+  // The task was skipped.
+  expect((await known(page)).core).toMatchObject({ lesson_status: 'incomplete', score: { raw: '33' } });
   // The result includes the first visit's answer, and Try again changes neither it nor the grade.
   const result = frame.getByRole('heading', { name: '1 of 2 right on the first try' });
   await expect(result).toBeVisible();
@@ -123,6 +134,8 @@ pageTest('a lesson begins, is left, goes on and ends, and its score is the share
   await expect(frame.getByText('Right on a later try.')).toBeVisible();
   await expect(result).toBeVisible();
   assert.equal((await known(page)).core.score.raw, '33');
+  await solveTask(frame);
+  await until(page, () => API.cmi.core.lesson_status === 'completed' && API.cmi.core.score.raw === '67');
 });
 
 pageTest('a lesson that is done stays so, whatever the platform has kept of it', { soak: true, address }, async (page) => {
@@ -131,15 +144,13 @@ pageTest('a lesson that is done stays so, whatever the platform has kept of it',
   let frame = await open();
   await answer(frame, lesson, 2, true);
   await answer(frame, lesson, 3, false);
-  await frame.getByRole('button', { name: /^Step 4/ }).click();
-  await frame.locator('.goal').first().waitFor();
-  await frame.locator('#lesson-next').click();
+  await solveTask(frame);
   await until(page, () => API.cmi.core.lesson_status === 'completed');
   const { core: done, suspend_data } = await known(page);
 
   // A platform that keeps nothing but `suspend_data` gets the rest from there.
   frame = await open({ suspend_data });
-  await until(page, () => API.cmi.core.lesson_status === 'completed' && API.cmi.core.score.raw === '33');
+  await until(page, () => API.cmi.core.lesson_status === 'completed' && API.cmi.core.score.raw === '67');
   // What is kept of another lesson of the package is none of this one.
   frame = await open({ core: { lesson_location: '3', lesson_status: 'completed' }, suspend_data: suspend_data.replace('"lesson":"', '"lesson":"Not ') });
   assert.match(await frame.getByTestId('lesson-step').textContent(), /1/);
