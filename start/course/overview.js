@@ -1,7 +1,8 @@
 // Shows the student's progress in the course on the home page. src/ui/prerender/course_overview.rs renders the markup.
 
 import { element } from '../dom.js';
-import { exportProgress, finishedLessons, importProgress } from './progress.js';
+import { press } from '../early-press.js';
+import { finishedLessons } from './progress.js';
 
 /** @typedef {ReturnType<typeof finishedLessons>} Finished */
 
@@ -114,19 +115,14 @@ function showProgress() {
   expandParts();
 }
 
+/** Passes Export and Import to the app, which owns the saved work: see src/ui/tools/work_file.rs. */
 function handleProgressFiles() {
-  element('#welcome-save').addEventListener('click', () => {
-    const href = URL.createObjectURL(new Blob([exportProgress()], { type: 'text/plain' }));
-    Object.assign(document.createElement('a'), { href, download: 'quorum-progress.txt' }).click();
+  element('#welcome-save').addEventListener('click', () => press('export-work'));
+  element('#welcome-open').addEventListener('change', () => {
+    element('#welcome-said').replaceChildren();
+    press('import-work');
   });
-  const field = /** @type {HTMLInputElement} */ (element('#welcome-open'));
-  const importFile = async () => {
-    const text = await field.files?.[0]?.text().catch(() => '') ?? '';
-    field.value = '';
-    element('#welcome-said').replaceChildren(...translations(importProgress(text) ? 'opened' : 'no-progress'));
-    showProgress();
-  };
-  field.addEventListener('change', () => void importFile());
+  window.addEventListener('quorum-progress', showProgress);
 }
 
 /** Shows the course with the stored progress, and makes its controls work. */

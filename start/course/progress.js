@@ -1,10 +1,7 @@
-// The student's stored progress and quiz scores, and the file for Export and Import. docs/recording.md has the formats.
-
-import { remember } from '../theme.js';
+// The student's stored progress and quiz scores, which only the app writes. docs/recording.md has the formats.
 
 const PROGRESS_KEY = 'quorum.lessons';
 const SCORES_KEY = 'quorum.scores';
-const PROGRESS_ENTRY = /^\S+:(done|\d+)$/;
 const SCORE_ENTRY = /^\S+:[.?\-10c]+$/;
 
 /** @typedef {{ right: number, all: number }} Score The numbers of right first answers and of questions. */
@@ -40,22 +37,4 @@ export function finishedLessons() {
     const isComplete = questions.length > 0 && !questions.includes('?');
     return [name, isComplete ? { right: questions.filter((step) => step === '1').length, all: questions.length } : undefined];
   }));
-}
-
-/** Returns the text of a progress file. */
-export const exportProgress = () => `${load(PROGRESS_KEY, PROGRESS_ENTRY).join(' ')}\n${load(SCORES_KEY, SCORE_ENTRY).join(' ')}\n`;
-
-/**
- * Replaces the stored progress and scores with those of a file. Returns false, and changes nothing, for any other text.
- * @param {string} text
- * @returns {boolean}
- */
-export function importProgress(text) {
-  const [progress, scores = [], ...rest] = text.trim().split('\n').map(words);
-  const isValid = progress.length > 0 && rest.length === 0
-    && progress.every((entry) => PROGRESS_ENTRY.test(entry)) && scores.every((entry) => SCORE_ENTRY.test(entry));
-  if (!isValid) return false;
-  remember(PROGRESS_KEY, progress.join(' '));
-  remember(SCORES_KEY, scores.join(' '));
-  return true;
 }

@@ -128,20 +128,20 @@ pageTest('the tiles open the puzzles, the paper and its figures', HOME, async (p
   }
 });
 
-pageTest('Export and Import carry progress and scores, and Import accepts an old file', HOME, async (page) => {
+pageTest('Export and Import carry progress and scores, and Import merges, also an old file', HOME, async (page) => {
   const saved = ['keys:done ação.md:2', 'keys:.10c-?'];
   await returnWith(page, ...saved);
   const [download] = await Promise.all([page.waitForEvent('download'), page.getByRole('button', { name: 'Export' }).press('Enter')]);
   const file = await readFile(await download.path(), 'utf8');
-  for (const text of ['', 'A shopping list', 'keys:done\nkeys:yes', `${file}keys:1`]) {
-    await page.locator('#welcome-said').evaluate((one) => one.replaceChildren());
+  const foreign = 'Choose a file that you saved with Export.';
+  for (const [text, reason] of [['', foreign], ['A shopping list', foreign], ['keys:done\nkeys:yes', 'damaged'], [`${file}keys:1`, 'damaged'], [file.slice(0, -9), 'damaged']]) {
     await importFile(page, text);
-    await expect(page.locator('#welcome-said')).toContainText('Choose a file that you saved with Export.');
+    await expect(page.locator('#welcome-said')).toContainText(reason);
     expect(await stored(page)).toEqual(saved);
   }
-  await importFile(page, 'one-member:done');
-  await expect.poll(() => ticks(page)).toEqual(['one-member']);
-  expect(await stored(page)).toEqual(['one-member:done', '']);
+  await importFile(page, 'keys:2 true-or-false:done');
+  await expect.poll(() => ticks(page)).toEqual(['keys', 'true-or-false']);
+  await page.evaluate(() => localStorage.clear());
   await importFile(page, file.replaceAll('\n', '\r\n'));
   await expect.poll(() => stored(page)).toEqual(saved);
   await expect(page.locator('#welcome-bar').getByRole('link', { name: 'Continue the course' })).toHaveAttribute('href', 'lessons/one-member/');
@@ -168,7 +168,7 @@ pageTest('True or false? on a phone: the score survives Try again and a review i
   for (const index of [0, 8]) await judge(page, TRUTH[index], tap);
   await expect(score).toBeVisible();
   await expect(page.getByText('Right on a later try.')).toHaveCount(2);
-  expect(await stored(page)).toEqual(['true-or-false:done how-many-may-fail:3', expect.stringMatching(/^how-many-may-fail:\S+ true-or-false:c1111111c111$/)]);
+  expect(await stored(page)).toEqual(['true-or-false:done', expect.stringMatching(/^how-many-may-fail:\S+ true-or-false:c1111111c111$/)]);
   await page.getByRole('link', { name: 'All lessons' }).tap();
   await expect(result(page, 'true-or-false')).toHaveText('10 of 12 right', SHOWN);
   await isThere(page);

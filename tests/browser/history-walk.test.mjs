@@ -47,17 +47,12 @@ class Model {
   touch(values) {
     this.runs = [values, ...this.runs.filter((run) => !run.every((value) => values.includes(value)))];
   }
-
-  /** Notes that a run was replaced, which makes it recent again if it had left the list. */
-  replace(values) {
-    if (!this.runs.slice(0, 5).some((run) => values.every((value) => run.includes(value)))) this.touch(values);
-  }
 }
 
 const firstSeed = Number(process.env.QUORUM_HISTORY_SEED ?? 1);
 for (let seed = firstSeed; seed < firstSeed + 4; seed++) {
   const options = { address: '?poster', width: 1280, height: 720, release: seed > firstSeed };
-  pageTest(`the screen matches the URL and the five latest runs reopen, seed ${seed}`, options, async (page) => {
+  pageTest(`the screen matches the URL and recent runs reopen, seed ${seed}`, options, async (page) => {
     test.setTimeout(600_000);
     let draws = 0;
     const pick = (list) => list[createHash('sha1').update(`${seed} ${draws++}`).digest().readUInt32LE() % list.length];
@@ -108,7 +103,6 @@ for (let seed = firstSeed; seed < firstSeed + 4; seed++) {
         const values = await ownValues(page);
         if (lastShown[place]?.some((value) => !values.includes(value))) {
           await expect(page.locator('.run-notice').getByRole('button', { name: 'Reopen' })).toBeVisible();
-          model.replace(lastShown[place]);
         }
         lastShown[place] = values;
       });
@@ -116,7 +110,7 @@ for (let seed = firstSeed; seed < firstSeed + 4; seed++) {
 
     // Each new tab gets the same list, without the runs that the routes would resume.
     const list = await page.evaluate(() => localStorage.getItem('quorum.recent'));
-    for (const [index, values] of model.runs.slice(0, 5).entries()) {
+    for (const index of [0, 1, 2, 3, model.runs.length - 1]) {
       await page.evaluate((text) => {
         localStorage.clear();
         localStorage.setItem('quorum.recent', text);
@@ -126,9 +120,9 @@ for (let seed = firstSeed; seed < firstSeed + 4; seed++) {
       await isThere(tab);
       await openShare(tab, 'File');
       const rows = tab.getByRole('region', { name: 'Recent runs' }).getByRole('button');
-      await expect(rows).toHaveCount(5);
+      await expect(rows).toHaveCount(model.runs.length);
       await rows.nth(index).click();
-      await expect.poll(() => ownValues(tab)).toEqual(values);
+      await expect.poll(() => ownValues(tab)).toEqual(model.runs[index]);
       await tab.close();
     }
   });

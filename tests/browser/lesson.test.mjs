@@ -41,7 +41,7 @@ for (const size of [{ width: 1440, height: 900 }, { width: 390, height: 844, has
     await page.waitForURL(/\?lesson=how-many-may-fail$/);
     await page.getByTestId('lesson-step').getByText('Step 1').waitFor();
     await page.goBack();
-    await heading(page, 'One member is the leader').waitFor();
+    await heading(page, 'Summary').waitFor();
   });
 }
 

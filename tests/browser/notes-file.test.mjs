@@ -1,6 +1,6 @@
 // A Markdown file at ?notes: its list of blocks, and the zip with their images.
 
-import { copyFileSync, readFileSync } from 'node:fs';
+import { appendFileSync, copyFileSync, readFileSync, writeFileSync } from 'node:fs';
 import { pathToFileURL } from 'node:url';
 
 import { root, tools } from '../../scripts/tools.mjs';
@@ -37,7 +37,8 @@ pageTest('a file becomes illustrated notes, which update without growing', { ...
   const first = await download(page);
   const [path, alt] = ['notes-images/one-b-write-b.gif', String.raw`One \<b\>write\</b\>. Ann commits.`];
   expect(Object.keys(first)).toEqual([path, 'notes.md']);
-  expect(String(first['notes.md'])).toBe(file(illustratedMarkdown(WRITE, alt, path)));
+  const [stamp] = String(first['notes.md']).match(/[\da-f]{8}-[\da-f]{8}/);
+  expect(String(first['notes.md'])).toBe(file(illustratedMarkdown(WRITE, alt, path, stamp)));
   expect(decodeGif(first[path])).toMatchObject({ width: 1280, height: 720, loops: 0 });
   await expect(page.locator('.notes-download')).toContainText(/images for 1 of 2 blocks.*Line 13: This block has an error/);
   await accessibleInBothThemes(page);
@@ -49,6 +50,22 @@ pageTest('a file becomes illustrated notes, which update without growing', { ...
   expect(String(second['notes.md'])).toBe(renamed);
   expect(second[path].equals(first[path])).toBe(false);
   expect(sent).toEqual([]);
+});
+
+pageTest('a file that has changed on disk is downloaded only once it has been opened again', NOTES, async (page) => {
+  const [path, names] = [test.info().outputPath('notes.md'), []];
+  const open = () => page.getByLabel('Open a Markdown file…').setInputFiles(path);
+  page.on('download', (file) => names.push(file.suggestedFilename()));
+  writeFileSync(path, WRITE);
+  await open();
+  await page.getByRole('button', { name: 'SVG panels' }).click();
+  appendFileSync(path, '\n\nA new paragraph.\n');
+  await page.getByRole('button', { name: DOWNLOAD }).click();
+  await expect(page.locator('.notes-download')).toContainText('notes.md has changed since you opened it');
+  await open();
+  await expect(page.locator('.notes-warning')).toHaveCount(0);
+  expect(String((await download(page))['notes.md'])).toContain('A new paragraph.');
+  expect(names).toEqual(['notes.zip']);
 });
 
 pageTest("a block's GIF is the one that its Share saves", NOTES, async (page) => {

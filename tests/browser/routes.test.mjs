@@ -208,7 +208,7 @@ pageTest('Share opens the lesson file that it has saved', { address: '?lesson=ke
   await openShare(page, 'File');
   const buffer = await saved(page, 'Save as a file');
   await page.locator('.share [type=file][accept*=".md"]').setInputFiles({ name: 'lesson.md', mimeType: 'text/markdown', buffer });
-  await expect(page).toHaveURL(/\?lesson$/);
+  await expect(page).toHaveURL(/\?lesson#l=/);
   await expect(page.getByRole('dialog')).toHaveCount(0);
   await expect(page.getByTestId('lesson-step')).toContainText('1');
 });

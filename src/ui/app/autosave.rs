@@ -1,9 +1,9 @@
 //! Decides when to save the run: after each action, and regularly during playback.
 
 use super::{App, AppMessage, send_after};
-use crate::ui::browser::{Listener, now_ms, set_root_attribute, window};
+use crate::ui::browser::{Listener, changed_storage_key, now_ms, set_root_attribute, window};
 use crate::ui::router::Parameter;
-use crate::ui::storage::RunSlot;
+use crate::ui::storage::{RunSlot, SavedWork};
 use gloo_timers::callback::Timeout;
 use yew::Context;
 use yew::html::Scope;
@@ -32,6 +32,20 @@ pub(super) fn listen_for_page_hide(link: Scope<App>) -> Listener {
         }
         link.send_message(AppMessage::PageHide);
     })
+}
+
+pub(super) fn listen_for_other_tabs(link: Scope<App>) -> Listener {
+    Listener::new(
+        &window(),
+        "storage",
+        move |event: web_sys::Event| match changed_storage_key(&event) {
+            Some(key) if SavedWork::has_key(&key) => {
+                link.send_message(AppMessage::SavedWorkChanged)
+            }
+            Some(_) => {}
+            None => link.send_message(AppMessage::StorageCleared),
+        },
+    )
 }
 
 impl App {

@@ -34,6 +34,7 @@ impl App {
                 }
                 (Effect::Download(name, text), _) => download_text(&name, &text),
                 (Effect::SaveLocal(key, text), _) => browser::save_local(&key, &text),
+                (Effect::ShowImportResult(text), _) => browser::show_import_result(text),
                 (Effect::RespondToHost(id, answer), Some(host)) if host.is_connected() => {
                     host.respond(id, answer);
                 }

@@ -4,6 +4,7 @@
 use super::{App, AppMessage, preferences};
 use crate::ui::browser;
 use crate::ui::layout::Message;
+use crate::ui::tools::work_file;
 use yew::Context;
 
 impl App {
@@ -19,6 +20,9 @@ impl App {
         let page = &mut *self.page;
         match (&name[..], preferences::document_language()) {
             ("language", Some(language)) => page.update(Message::SetLanguage(language).into()),
+            ("import-work", _) => browser::take_imported_file()
+                .iter()
+                .for_each(work_file::read),
             ("reload", _) => page.reload(),
             _ => page.press_static_button(&name, browser::previewed_step()),
         }

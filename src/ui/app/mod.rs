@@ -60,6 +60,10 @@ pub enum AppMessage {
     SetVisible(bool),
     /// Performs a write to browser storage that was postponed.
     Autosave,
+    /// Another tab has changed the saved work.
+    SavedWorkChanged,
+    /// Local storage has been emptied in another tab.
+    StorageCleared,
     /// The user is leaving the document.
     PageHide,
 }
@@ -90,7 +94,7 @@ pub struct App {
     /// The time of the last key press while an element had the focus.
     last_keydown_ms: f64,
     _visibility: VisibilityObserver,
-    _listeners: [Listener; 8],
+    _listeners: [Listener; 9],
     _drop_target: DropTarget,
 }
 
@@ -224,7 +228,16 @@ impl Component for App {
                 self.autosave.timer = None;
                 false
             }
+            AppMessage::SavedWorkChanged => {
+                self.page.sync_saved_work();
+                true
+            }
+            AppMessage::StorageCleared => {
+                self.page.retry_saving();
+                true
+            }
             AppMessage::PageHide => {
+                self.page.retry_saving();
                 self.page.save_before_leaving();
                 false
             }
@@ -420,7 +433,7 @@ fn send_after(ctx: &Context<App>, delay_ms: u32, message: AppMessage) -> Timeout
     Timeout::new(delay_ms, move || link.send_message(message))
 }
 
-fn add_window_listeners(link: &yew::html::Scope<App>) -> [Listener; 8] {
+fn add_window_listeners(link: &yew::html::Scope<App>) -> [Listener; 9] {
     let window = browser::window();
     let on = |kind, to_message: fn(web_sys::Event) -> AppMessage| {
         let callback = link.callback(to_message);
@@ -434,6 +447,7 @@ fn add_window_listeners(link: &yew::html::Scope<App>) -> [Listener; 8] {
         on("beforeprint", |_| AppMessage::SetPrinting(true)),
         on("afterprint", |_| AppMessage::SetPrinting(false)),
         autosave::listen_for_page_hide(link.clone()),
+        autosave::listen_for_other_tabs(link.clone()),
         on(browser::STATIC_CLICK_EVENT, |_| AppMessage::StaticClick),
     ]
 }

@@ -1,4 +1,4 @@
-//! User preferences in local storage: theme, language, open panels, lesson progress and quiz scores.
+//! User preferences in local storage: theme, language, open panels, and the explanations that the user has seen.
 
 use crate::ui::browser::{
     Listener, is_in_iframe, load_local, media_matches, query_selector, save_local,
@@ -7,9 +7,8 @@ use crate::ui::browser::{
 use crate::ui::layout;
 use crate::ui::pages::{Page, chunks};
 use crate::ui::player::{Chunk, Dispatch, ViewId};
-use crate::ui::storage::EntryList;
 use crate::ui::tools::Message;
-use crate::ui::tools::lesson::{KnownSymbols, PROGRESS_KEY, SCORES_KEY};
+use crate::ui::tools::lesson::KnownSymbols;
 use crate::words::{Key, Language, key, language, tr};
 use std::borrow::Cow;
 use std::cell::Cell;
@@ -22,9 +21,7 @@ const SIDEBAR_KEY: &str = "quorum.left";
 const LOG_OPEN_KEY: &str = "quorum.log";
 const INSPECTOR_KEY: &str = "quorum.inspector";
 const SEEN_SYMBOLS_KEY: &str = "quorum.marks";
-const CUSTOM_LESSON_KEY: &str = "quorum.own-lesson";
 const TOUR_KEY: &str = "quorum.tour";
-const EXPERIMENTS_KEY: &str = "quorum.experiments";
 /// Media query for windows with space for panels beside the stage (cluster diagram).
 const DESKTOP_QUERY: &str = "(min-width: 75em) and (min-height: 38.75em)";
 /// Media query for tablet-sized and larger windows. The log panel's open state is saved only in such windows, because
@@ -79,12 +76,8 @@ pub fn restore(page: &mut Page) {
     page.layout.log_open = !should_save_key(LOG_OPEN_KEY)
         || load_local(LOG_OPEN_KEY).is_none_or(|value| value != "closed");
     page.layout.inspector_open = was_open(INSPECTOR_KEY);
-    page.tools.experiments.finished = load_local(EXPERIMENTS_KEY).unwrap_or_default();
-    let lesson = &mut page.tools.lesson;
-    lesson.load_stored_progress();
-    lesson.known_symbols =
+    page.tools.lesson.known_symbols =
         KnownSymbols::from_text(&load_local(SEEN_SYMBOLS_KEY).unwrap_or_default());
-    lesson.draft = load_local(CUSTOM_LESSON_KEY).map(Into::into);
 }
 
 /// Returns whether the preference `name` should be saved at the current window size. Small windows don't save which
@@ -123,7 +116,7 @@ fn set_document_language() {
 }
 
 /// The preferences as local storage key-value pairs.
-type StorageEntries = [(&'static str, Cow<'static, str>); 11];
+type StorageEntries = [(&'static str, Cow<'static, str>); 7];
 
 fn storage_entries(page: &Page) -> StorageEntries {
     let (layout, lesson) = (&page.layout, &page.tools.lesson);
@@ -131,22 +124,14 @@ fn storage_entries(page: &Page) -> StorageEntries {
     let shows_lesson = layout.sidebar_tab == ViewId::Lesson;
     let theme = if page.is_dark { "dark" } else { "light" };
     let has_finished_tour = page.tools.playground.has_finished_tour;
-    let draft = lesson.draft.as_deref().unwrap_or_default();
     [
         (THEME_KEY, theme.into()),
         (LANGUAGE_KEY, language().tag().into()),
         (SIDEBAR_KEY, open(layout.sidebar_open && !shows_lesson)),
         (LOG_OPEN_KEY, open(layout.log_open)),
         (INSPECTOR_KEY, open(layout.inspector_open)),
-        (PROGRESS_KEY, lesson.progress.to_string().into()),
-        (SCORES_KEY, lesson.scores.0.clone().into()),
         (TOUR_KEY, if has_finished_tour { "done" } else { "" }.into()),
-        (
-            EXPERIMENTS_KEY,
-            page.tools.experiments.finished.clone().into(),
-        ),
         (SEEN_SYMBOLS_KEY, lesson.known_symbols.to_text().into()),
-        (CUSTOM_LESSON_KEY, String::from(draft).into()),
     ]
 }
 
@@ -183,18 +168,12 @@ impl PreferenceWriter {
         let changes = self.entries.iter().zip(before);
         let changes = changes.filter(|(now, before)| *now != before && should_save_key(now.0));
         let mut is_new_language = false;
-        for ((name, text), (_, previous)) in changes {
+        for ((name, text), _) in changes {
             // If the document already has this theme, the app only followed it. Don't save that as the user's choice.
             if *name == THEME_KEY && page.is_dark == is_dark_theme() {
                 continue;
             }
-            if [PROGRESS_KEY, SCORES_KEY].contains(name) {
-                let mut stored = EntryList(load_local(name).unwrap_or_default());
-                stored.apply_changes(&previous, text);
-                save_local(name, &stored.0);
-            } else {
-                save_local(name, text);
-            }
+            save_local(name, text);
             match *name {
                 THEME_KEY => set_root_attribute("data-theme", text),
                 LANGUAGE_KEY => {

@@ -66,7 +66,10 @@ fn file_list_to_vec(list: Option<FileList>) -> Vec<File> {
 
 /// Returns the files selected in an `<input type=file>` and clears it, so that selecting them again fires an event.
 pub fn take_selected_files(event: &Event) -> Vec<File> {
-    let field: HtmlInputElement = event.target_unchecked_into();
+    take_files(&event.target_unchecked_into())
+}
+
+pub(super) fn take_files(field: &HtmlInputElement) -> Vec<File> {
     let files = file_list_to_vec(field.files());
     field.set_value("");
     files

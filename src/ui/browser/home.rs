@@ -1,7 +1,10 @@
 //! Access to the static HTML in `index.html`: the home page's content, and the prerendered preview that is shown while
 //! the app loads. `start/early-press.js` handles clicks on the buttons in this HTML.
 
-use super::{query_selector, set_root_attribute, window};
+use super::files::take_files;
+use super::{query_selector, set_root_attribute, set_text_content, window};
+use wasm_bindgen::JsCast;
+use web_sys::File;
 
 /// The window event that fires after a click on a static button of `index.html`: see [`take_static_click`].
 pub const STATIC_CLICK_EVENT: &str = "quorum-press";
@@ -19,6 +22,17 @@ pub fn take_static_click() -> Option<String> {
 pub(crate) fn click_static_button(name: &str) {
     set_root_attribute("data-pressed", name);
     dispatch_event(STATIC_CLICK_EVENT);
+}
+
+/// Returns the file that the user has chosen for *Import*, and clears that field.
+pub fn take_imported_file() -> Option<File> {
+    take_files(query_selector("#welcome-open")?.unchecked_ref()).pop()
+}
+
+/// Shows the result of *Import*, and tells `start/course/overview.js` to read the progress again.
+pub fn show_import_result(text: &str) {
+    set_text_content("#welcome-said", text);
+    dispatch_event("quorum-progress");
 }
 
 /// Returns the zero-based index of the lesson step that is shown as prerendered HTML while the app loads, if any.

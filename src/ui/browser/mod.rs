@@ -29,7 +29,10 @@ pub use files::{
 };
 pub use focus::{focus, has_focused_element, open_dialog};
 pub use guest::GuestFrame;
-pub use home::{STATIC_CLICK_EVENT, remove_static_home, take_static_click};
+pub use home::{
+    STATIC_CLICK_EVENT, remove_static_home, show_import_result, take_imported_file,
+    take_static_click,
+};
 pub(crate) use home::{click_static_button, dispatch_ready_event, previewed_step};
 pub use host::{HostCall, HostPage, toggle_host_full_screen};
 pub use lesson_list::{ListedLesson, listed_lessons};
@@ -42,7 +45,7 @@ pub use scroll::{
     InViewObserver, reveal_in_container, scroll_into_view, scroll_range_into_view, scroll_to_end,
 };
 pub use size::{SizeObserver, initial_element_size, window_size};
-pub use storage::{load_local, save_local};
+pub use storage::{changed_storage_key, load_local, save_local};
 pub use svg_export::capture_svgs;
 pub use url::{
     base_url, current_url, is_localhost_or_file, is_sandboxed, is_single_file, open_app_in_new_tab,
@@ -90,6 +93,25 @@ pub fn now_ms() -> f64 {
 /// Returns the microseconds since the Unix epoch, or `None` outside a browser.
 pub fn unix_time_us() -> Option<i64> {
     has_window().then(|| (Date::now() * 1_000.0) as i64)
+}
+
+/// Returns the milliseconds since the Unix epoch.
+pub fn unix_time_ms() -> u64 {
+    Date::now() as u64
+}
+
+/// Formats a time as the browser's locale and time zone write it. Outside a browser, it uses RFC 3339.
+pub fn format_local_time(unix_ms: u64) -> String {
+    if cfg!(not(target_arch = "wasm32")) {
+        return crate::base::calendar::rfc_3339(unix_ms as i64 * 1_000);
+    }
+    let locale = window()
+        .navigator()
+        .language()
+        .unwrap_or_else(|| "en".to_owned());
+    Date::new(&(unix_ms as f64).into())
+        .to_locale_string(&locale, &wasm_bindgen::JsValue::UNDEFINED)
+        .into()
 }
 
 /// Sets the text of the first element that matches `selector`, if any.

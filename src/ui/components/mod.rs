@@ -6,6 +6,7 @@ pub mod chart;
 mod code_spans;
 mod copy_field;
 mod dialog;
+mod draft_bar;
 mod entry_history;
 mod field;
 mod full_screen;
@@ -40,6 +41,7 @@ pub use button::{
 pub use code_spans::view_code_spans;
 pub use copy_field::{AutoCopyField, copy_status_text};
 pub use dialog::{Dialog, DialogProps};
+pub use draft_bar::{focus_after_draft_message, view_draft_bar, view_storage_warning};
 pub use entry_history::entry_history_table;
 pub use field::{
     dropdown, file_button, input_value, labeled_number_input, on_input, selected_index,

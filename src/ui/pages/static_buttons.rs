@@ -3,7 +3,7 @@
 use crate::script::BlockView;
 use crate::ui::layout;
 use crate::ui::player::{Control, Navigation, ViewId};
-use crate::ui::tools::{Message, client, experiments, lesson, playground};
+use crate::ui::tools::{Message, client, experiments, lesson, playground, work_file};
 use crate::view::playground::{CLIENT_IDS, ClientCommand};
 use crate::words::Language;
 
@@ -36,6 +36,7 @@ pub fn button_message(name: &str) -> Option<Message> {
         "step" => lesson::Message::GoToStep(argument.parse().ok()?).into(),
         "show-lesson" => layout::Message::SetLessonOnly(argument.parse().ok()?).into(),
         "speak" => layout::Message::SetLanguage(Language::of_tag(argument)?).into(),
+        "export-work" => work_file::Message::Export.into(),
         "theme" => layout::Message::ToggleTheme.into(),
         _ => return None,
     })

@@ -4,7 +4,7 @@
 use super::{Dispatch, Navigation, ViewId, dispatcher};
 use crate::cluster::WorldOptions;
 use crate::timeline::{Position, Session};
-use crate::ui::storage::StoredRun;
+use crate::ui::storage::{StoredConsole, StoredRun};
 use crate::view::commands::CommandTarget;
 use crate::view::incident::IncidentPlayback;
 use crate::view::scenarios::CaptionedRun;
@@ -40,6 +40,12 @@ pub enum Effect {
     ShowIncident(Option<Box<dyn IncidentPlayback>>),
     /// Starts to open a run from *Recent runs*.
     ReopenRun(StoredRun),
+    /// Gives the console the files and the output of a lesson's resumed run.
+    RestoreConsole(StoredConsole),
+    /// Deletes the open lesson's run from storage, because its work has been cleared.
+    ForgetLessonRun,
+    /// Shows the result of *Import* on the home page, and the progress that it has brought.
+    ShowImportResult(&'static str),
     /// Reports that a run could not be opened, and whether it was from storage.
     OpenFailed(bool),
     /// Opens the files that the user has chosen, as if they were dropped.
@@ -69,7 +75,7 @@ pub enum Effect {
     Download(String, String),
     /// Opens the print dialog after the next render.
     Print,
-    /// Writes to local storage: `(key, value)`.
+    /// Writes a preference to local storage: `(key, value)`.
     SaveLocal(String, String),
     /// Responds to the host page's `postMessage` request with the given ID.
     RespondToHost(f64, Result<Value, String>),

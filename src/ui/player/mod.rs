@@ -47,6 +47,7 @@ use crate::cluster::{Action, ActionError};
 use crate::raft::Index;
 use crate::sim::SimTime;
 use crate::timeline::{BranchId, Session};
+use crate::ui::storage::SavedWork;
 use crate::view::Wording;
 use crate::view::incident::IncidentPlayback;
 use crate::view::inspector::why::Topic;
@@ -85,6 +86,8 @@ pub struct Player {
     pub status_filter: Option<StatusFilter>,
     /// The time at which the open lesson's step starts. See [`Player::shows_request`].
     pub lesson_step_start: Option<SimTime>,
+    /// The user's progress, homework and drafts.
+    pub saved_work: Rc<SavedWork>,
     run_generation: u64,
     selected: Selected,
     endpoint: EndpointChoice,
@@ -109,6 +112,7 @@ impl Player {
             script: None,
             status_filter: None,
             lesson_step_start: None,
+            saved_work: Rc::default(),
             selected: Selected::first_member(&session),
             endpoint: EndpointChoice::default(),
             models: ViewModels::default(),
@@ -223,6 +227,7 @@ impl Player {
         next.status = self.status.take();
         next.permissions = self.permissions.clone();
         next.policy = self.policy;
+        next.saved_work = self.saved_work.clone();
         std::mem::replace(self, next).session
     }
 

@@ -19,14 +19,24 @@ impl RunActions {
             .all(|it| it.action.is_setup())
     }
 
+    /// Returns whether a reload can open the run, which it can't beyond the limits of a recording.
+    pub fn is_within_limits(&self) -> bool {
+        self.0.check().is_ok()
+    }
+
     /// Returns whether this run is `other` or continues it, so that nothing is lost if it replaces `other`.
     pub fn contains(&self, other: &RunActions) -> bool {
+        if (self.0.seed, &self.0.options) != (other.0.seed, &other.0.options) {
+            return false;
+        }
+        // Branches have their early actions in common, so the last ones differ soonest.
         let own = self.histories();
-        (&self.0.options, self.0.seed) == (&other.0.options, other.0.seed)
-            && other
-                .histories()
-                .iter()
-                .all(|history| own.iter().any(|it| it.starts_with(history)))
+        other.histories().iter().all(|history| {
+            own.iter().any(|it| {
+                it.get(..history.len())
+                    .is_some_and(|it| it.iter().rev().eq(history.iter().rev()))
+            })
+        })
     }
 
     pub fn is_same(&self, other: &RunActions) -> bool {

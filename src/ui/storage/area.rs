@@ -1,4 +1,4 @@
-//! The key-value stores that hold runs.
+//! The key-value stores that hold runs and saved work.
 
 use std::cell::RefCell;
 use std::collections::BTreeMap;
@@ -8,10 +8,40 @@ pub trait StorageArea {
     /// Returns `false`, and keeps the old value, if the area is full or blocked.
     fn set(&self, key: &str, value: &str) -> bool;
     fn remove(&self, key: &str);
+    fn keys(&self) -> Vec<String>;
 
     /// Returns whether the value of `key` is meant to survive a reload.
     fn is_persistent(&self, _key: &str) -> bool {
         true
+    }
+}
+
+impl dyn StorageArea + '_ {
+    /// Returns the value of `key`, or an empty text.
+    pub(super) fn text(&self, key: &str) -> String {
+        self.get(key).unwrap_or_default()
+    }
+
+    /// Writes all `(key, value)` pairs, or none if one doesn't fit. An empty value removes its key.
+    pub(super) fn set_all(&self, entries: &[(&str, &str)]) -> bool {
+        let Some(((key, value), rest)) = entries.split_first() else {
+            return true;
+        };
+        let write = |value: &str| {
+            if value.is_empty() {
+                self.remove(key);
+            }
+            value.is_empty() || self.set(key, value)
+        };
+        let before = self.text(key);
+        if before == *value {
+            return self.set_all(rest);
+        }
+        let fits = write(value) && self.set_all(rest);
+        if !fits {
+            write(&before);
+        }
+        fits
     }
 }
 
@@ -32,6 +62,12 @@ impl StorageArea for Option<web_sys::Storage> {
             let _ = storage.remove_item(key);
         }
     }
+
+    fn keys(&self) -> Vec<String> {
+        (0..)
+            .map_while(|index| self.as_ref()?.key(index).ok()?)
+            .collect()
+    }
 }
 
 /// An area that lasts as long as the document.
@@ -50,6 +86,10 @@ impl StorageArea for MemoryArea {
 
     fn remove(&self, key: &str) {
         self.0.borrow_mut().remove(key);
+    }
+
+    fn keys(&self) -> Vec<String> {
+        self.0.borrow().keys().cloned().collect()
     }
 
     fn is_persistent(&self, _: &str) -> bool {

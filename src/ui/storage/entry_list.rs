@@ -10,24 +10,21 @@ impl EntryList {
         Some(value)
     }
 
-    /// Sets the value of an entry. A new or changed entry moves to the end.
+    /// Sets the value of an entry. A new or changed entry moves to the end, and an empty value removes it.
     pub fn set(&mut self, name: &str, value: &str) {
-        if self.get(name) == Some(value) {
+        if self.get(name).unwrap_or_default() == value {
             return;
         }
         let others = entries(&self.0).filter(|(other, _)| *other != name);
         let mut text = String::new();
-        for (name, value) in others.chain([(name, value)]) {
+        for (name, value) in others.chain([(name, value)]).filter(|it| !it.1.is_empty()) {
             text += &format!(" {name}:{value}");
         }
-        self.0 = text.split_off(1);
+        self.0 = text.trim_start().to_owned();
     }
 
-    /// Sets each entry of `after` that is not in `before`. Other entries stay, since another tab may have written them.
-    pub fn apply_changes(&mut self, before: &str, after: &str) {
-        for entry in entries(after).filter(|entry| entries(before).all(|old| old != *entry)) {
-            self.set(entry.0, entry.1);
-        }
+    pub fn names(&self) -> impl Iterator<Item = &str> {
+        entries(&self.0).map(|(name, _)| name)
     }
 }
 
@@ -48,12 +45,7 @@ mod tests {
         list.set("b", "4");
         assert_eq!(list.0, "a:1 c:3 b:4");
         assert_eq!((list.get("b"), list.get("junk")), (Some("4"), None));
-    }
-
-    #[test]
-    fn changes_of_one_tab_keep_those_of_another() {
-        let mut stored = EntryList("a:done b:1 other:2".to_owned());
-        stored.apply_changes("a:1 b:1", "a:1 b:2 c:1");
-        assert_eq!(stored.0, "a:done other:2 b:2 c:1");
+        list.set("c", "");
+        assert_eq!(list.0, "a:1 b:4");
     }
 }

@@ -1,7 +1,7 @@
 //! The storage of an iframe. Several iframes can share one tab, and each must show what its URL says, so their runs stay
 //! in memory. A lesson's run is stored, because it holds a student's unfinished task and only its own lesson resumes it.
 
-use super::{MemoryArea, RunSlot, RunStore, StorageArea};
+use super::{Clock, MemoryArea, RunSlot, RunStore, SavedWork, StorageArea};
 use std::rc::Rc;
 
 struct IframeArea {
@@ -32,19 +32,33 @@ impl StorageArea for IframeArea {
         self.area_for(key).remove(key)
     }
 
+    fn keys(&self) -> Vec<String> {
+        let mut keys = [self.browser.keys(), self.memory.keys()].concat();
+        keys.retain(|key| self.get(key).is_some());
+        keys
+    }
+
     fn is_persistent(&self, key: &str) -> bool {
         self.area_for(key).is_persistent(key)
     }
 }
 
 impl RunStore {
-    pub fn for_iframe(tab: Rc<dyn StorageArea>, site: Rc<dyn StorageArea>) -> RunStore {
+    pub fn for_iframe(
+        tab: Rc<dyn StorageArea>,
+        site: Rc<dyn StorageArea>,
+        clock: Clock,
+    ) -> RunStore {
+        let work = SavedWork::new(tab.clone(), site.clone(), clock);
         let [tab, site] = [tab, site].map(|browser| {
             Rc::new(IframeArea {
                 browser,
                 memory: MemoryArea::default(),
             })
         });
-        RunStore::new(tab, site)
+        RunStore {
+            remembers_place: true,
+            ..RunStore::with_work(tab, site, work)
+        }
     }
 }

@@ -1,4 +1,4 @@
-//! Runs in browser storage: one slot per route, and the list of recent runs. `docs/recording.md` has the keys.
+//! Browser storage: one slot per route for its run, the list of recent runs, and [`SavedWork`]. `docs/recording.md` has the keys.
 //!
 //! A run with user actions leaves its slot only for the list. In local storage, a run without any never takes its place.
 
@@ -7,15 +7,19 @@ mod area;
 mod entry_list;
 mod iframe;
 mod recent;
+mod saved_work;
 mod slot;
 
 pub use actions::RunActions;
 pub(crate) use area::MemoryArea;
 pub use area::StorageArea;
 pub use entry_list::EntryList;
-pub use slot::{RunSlot, StoredRun, run_checksum};
+pub use saved_work::{
+    Clock, Draft, DraftMessage, DraftStore, LESSON_EDITOR, NOTES_EDITOR_PREFIX, SavedWork,
+};
+pub use slot::{LessonOrigin, RunSlot, StoredConsole, StoredRun, run_checksum};
 
-use super::browser::window;
+use super::browser::{unix_time_ms, window};
 use std::rc::Rc;
 
 #[non_exhaustive]
@@ -26,9 +30,15 @@ pub struct RunStore {
     tab: Rc<dyn StorageArea>,
     /// Local storage, for later visits.
     site: Rc<dyn StorageArea>,
+    /// The user's other work, which says whether a lesson's run has been cleared.
+    pub work: Rc<SavedWork>,
+    /// The decoded recent runs, by their code. Each action compares its run with all of them.
+    decoded: Vec<(String, Option<Rc<RunActions>>)>,
     /// The list of recent runs if it didn't fit, and the text that is stored instead.
     unsaved_recent: Option<(Vec<StoredRun>, Option<String>)>,
     has_unsaved_run: bool,
+    /// Whether a reload loses the step in the URL, as it does in an iframe.
+    remembers_place: bool,
 }
 
 /// Keeps everything in memory.
@@ -37,18 +47,26 @@ impl Default for RunStore {
         RunStore::new(
             Rc::new(MemoryArea::default()),
             Rc::new(MemoryArea::default()),
+            || 0,
         )
     }
 }
 
 impl RunStore {
-    pub fn new(tab: Rc<dyn StorageArea>, site: Rc<dyn StorageArea>) -> RunStore {
+    pub fn new(tab: Rc<dyn StorageArea>, site: Rc<dyn StorageArea>, clock: Clock) -> RunStore {
+        RunStore::with_work(tab.clone(), site.clone(), SavedWork::new(tab, site, clock))
+    }
+
+    fn with_work(tab: Rc<dyn StorageArea>, site: Rc<dyn StorageArea>, work: SavedWork) -> RunStore {
         let mut store = RunStore {
             memory: Rc::new(MemoryArea::default()),
             tab,
             site,
+            work: Rc::new(work),
+            decoded: Vec::new(),
             unsaved_recent: None,
             has_unsaved_run: false,
+            remembers_place: false,
         };
         store.import_backups();
         store
@@ -58,9 +76,9 @@ impl RunStore {
         let [tab, site] = [window().session_storage(), window().local_storage()]
             .map(|it| Rc::new(it.ok().flatten()));
         if is_framed {
-            RunStore::for_iframe(tab, site)
+            RunStore::for_iframe(tab, site, unix_time_ms)
         } else {
-            RunStore::new(tab, site)
+            RunStore::new(tab, site, unix_time_ms)
         }
     }
 
@@ -87,15 +105,60 @@ impl RunStore {
             .take(count)
     }
 
+    /// Returns whether the work of the run's lesson has been cleared since the run began.
+    fn is_cleared(&self, run: &StoredRun) -> bool {
+        run.origin
+            .as_ref()
+            .is_some_and(|it| it.clear_count < self.work.clear_count(&it.lesson))
+    }
+
+    fn read(&self, slot: RunSlot, area: &dyn StorageArea) -> Option<StoredRun> {
+        slot.read(area).filter(|it| !self.is_cleared(it))
+    }
+
+    /// Returns the run that this tab has saved.
+    fn load_from_tab(&self, slot: RunSlot) -> Option<StoredRun> {
+        self.areas(slot).take(2).find_map(|it| self.read(slot, it))
+    }
+
+    /// Returns the step of a lesson at which this tab was before a reload, unless the URL has it.
+    pub fn last_place(&self) -> Option<LessonOrigin> {
+        self.load_from_tab(RunSlot::Lesson)
+            .filter(|_| self.remembers_place)?
+            .origin
+    }
+
+    /// Deletes the runs of cleared lessons. `shown` is such a run: earlier releases didn't record its lesson.
+    pub fn remove_cleared(&mut self, shown: &RunActions) {
+        let is_void = |store: &RunStore, run: &StoredRun| match run.origin {
+            Some(_) => store.is_cleared(run),
+            None => {
+                matches!(run.slot, RunSlot::Lesson)
+                    && run.actions().is_some_and(|it| shown.contains(&it))
+            }
+        };
+        for area in self.areas(RunSlot::Lesson) {
+            if RunSlot::Lesson
+                .read(area)
+                .is_some_and(|run| is_void(self, &run))
+            {
+                RunSlot::Lesson.erase(area);
+            }
+        }
+        let mut runs = self.recent();
+        runs.retain(|run| !is_void(self, run));
+        self.set_recent(runs);
+    }
+
     /// Returns this tab's run, or else that of the last visit.
     pub fn load(&self, slot: RunSlot) -> Option<StoredRun> {
-        self.areas(slot).find_map(|it| slot.read(it))
+        self.areas(slot).find_map(|it| self.read(slot, it))
     }
 
     /// Does the same as [`RunStore::load`], but skips a run without user actions.
     pub fn load_with_user_actions(&self, slot: RunSlot) -> Option<StoredRun> {
         self.areas(slot)
-            .filter_map(|it| slot.read(it))
+            .filter_map(|it| self.read(slot, it))
             .find(|it| it.has_user_actions)
     }
 
@@ -106,6 +169,9 @@ impl RunStore {
         actions: &RunActions,
         last_code: Option<&str>,
     ) -> Option<StoredRun> {
+        if self.is_cleared(run) {
+            return None;
+        }
         let slot = run.slot;
         let is_displaced = |old: &StoredRun| {
             old.has_user_actions
@@ -114,7 +180,7 @@ impl RunStore {
         };
         // A lesson of an earlier visit would be reported in every new tab.
         let shown = match slot {
-            RunSlot::Lesson => slot.read(&*self.memory).or_else(|| slot.read(&*self.tab)),
+            RunSlot::Lesson => self.load_from_tab(slot),
             _ => self.load(slot),
         };
         let replaced = shown.filter(is_displaced);
@@ -128,7 +194,7 @@ impl RunStore {
             run.write(&*self.memory);
         }
         if matches!(slot, RunSlot::Workbench | RunSlot::Lesson) {
-            fits &= match slot.read(&*self.site).filter(is_displaced) {
+            fits &= match self.read(slot, &*self.site).filter(is_displaced) {
                 None => run.write(&*self.site),
                 Some(_) if !run.has_user_actions => true,
                 Some(old) => {
@@ -138,8 +204,9 @@ impl RunStore {
             };
         }
         // A failure lasts until a write succeeds, so that a dismissed warning doesn't return with each new run.
+        let is_users = run.has_user_actions || !run.console.files.is_empty();
         self.has_unsaved_run =
-            !fits && (run.has_user_actions || self.has_unsaved_run) && slot != RunSlot::Transient;
+            !fits && (is_users || self.has_unsaved_run) && slot != RunSlot::Transient;
         replaced
     }
 
@@ -147,9 +214,7 @@ impl RunStore {
     pub fn save_state(&self, run: &StoredRun, last_code: &str) {
         for area in self.areas_with(run.slot, last_code) {
             // After a failure, the run resumes at an earlier moment.
-            if run.code == last_code {
-                area.set(&run.slot.key("at"), &run.state);
-            } else {
+            if !self.is_cleared(run) {
                 run.write(area);
             }
         }
@@ -162,7 +227,7 @@ impl RunStore {
             .areas_with(run.slot, &run.code)
             .filter(|_| self.unsaved_recent.is_none())
         {
-            area.remove(&run.slot.key("run"));
+            run.slot.erase(area);
         }
     }
 

@@ -1,12 +1,21 @@
 //! The list of the most recent runs with user actions, which all tabs share.
 
 use super::{RunActions, RunSlot, RunStore, StoredRun};
+use std::rc::Rc;
 
 const KEY: &str = "quorum.recent";
-const CAPACITY: usize = 5;
+/// The size of the list without its newest run. Browsers allow a site at least 2,500,000 characters in all.
+const MAX_BYTES: usize = 1_000_000;
 
 fn to_line(run: &StoredRun) -> String {
-    let fields = [run.slot.prefix(), &run.code, &run.state];
+    let fields = [
+        run.slot.prefix(),
+        &run.code,
+        &run.state,
+        &run.about(),
+        &run.console.files,
+        &run.console.output,
+    ];
     fields
         .map(|it| {
             it.replace('%', "%25")
@@ -24,19 +33,16 @@ fn from_line(line: &str) -> Option<StoredRun> {
             .into_owned()
     });
     let prefix = fields.next()?;
-    Some(StoredRun {
-        slot: RunSlot::ALL.into_iter().find(|it| it.prefix() == prefix)?,
-        code: fields.next()?,
-        state: fields.next()?,
-        has_user_actions: true,
-    })
+    let slot = RunSlot::ALL.into_iter().find(|it| it.prefix() == prefix)?;
+    let run = StoredRun::from_fields(slot, [(); 5].map(|()| fields.next().unwrap_or_default()));
+    (!run.code.is_empty()).then_some(run)
 }
 
 impl RunStore {
     /// Returns the recent runs, newest first.
     pub fn recent(&self) -> Vec<StoredRun> {
         let stored = self.site.get(KEY);
-        match &self.unsaved_recent {
+        let mut runs: Vec<StoredRun> = match &self.unsaved_recent {
             // Unless another tab has changed the list since.
             Some((runs, text)) if *text == stored => runs.clone(),
             _ => stored
@@ -44,7 +50,28 @@ impl RunStore {
                 .split('\n')
                 .filter_map(from_line)
                 .collect(),
+        };
+        runs.retain(|it| !self.is_cleared(it));
+        runs
+    }
+
+    /// Returns the actions of each of `runs`, and decodes only those that are new since the last call.
+    fn decode_all(&mut self, runs: &[StoredRun]) -> Vec<Option<Rc<RunActions>>> {
+        let mut known = std::mem::take(&mut self.decoded);
+        // The list keeps its order, so the search from the end succeeds at once.
+        known.reverse();
+        for run in runs {
+            self.decoded.push(
+                match known.iter().rposition(|(code, _)| *code == run.code) {
+                    Some(index) => known.remove(index),
+                    None => (run.code.clone(), run.actions().map(Rc::new)),
+                },
+            );
         }
+        self.decoded
+            .iter()
+            .map(|(_, actions)| actions.clone())
+            .collect()
     }
 
     /// Puts `run` first, in the place of its earlier versions. `before` is the run before the latest action, which may
@@ -55,9 +82,13 @@ impl RunStore {
         actions: &RunActions,
         before: Option<&RunActions>,
     ) {
+        if self.is_cleared(run) {
+            return;
+        }
         let mut runs = self.recent();
-        runs.retain(|it| {
-            it.actions().is_none_or(|it| {
+        let mut decoded = self.decode_all(&runs).into_iter();
+        runs.retain(|_| {
+            decoded.next().flatten().is_none_or(|it| {
                 !actions.contains(&it) && before.is_none_or(|before| !before.is_same(&it))
             })
         });
@@ -71,11 +102,14 @@ impl RunStore {
         let Some(actions) = run.actions() else {
             return runs.iter().any(|it| it.code == run.code);
         };
-        for listed in &mut runs {
-            if let Some(other) = listed.actions().filter(|it| it.contains(&actions)) {
+        for (other, listed) in self.decode_all(&runs).into_iter().zip(&mut runs) {
+            if let Some(other) = other.filter(|it| it.contains(&actions)) {
                 is_listed = true;
                 if listed.slot == run.slot && actions.contains(&other) {
-                    listed.clone_from(run);
+                    *listed = StoredRun {
+                        acted_at: listed.acted_at.max(run.acted_at),
+                        ..run.clone()
+                    };
                 }
             }
         }
@@ -101,12 +135,7 @@ impl RunStore {
                 let Some(code) = area.get(&slot.key("before")) else {
                     continue;
                 };
-                let run = StoredRun {
-                    slot,
-                    code,
-                    state: String::new(),
-                    has_user_actions: true,
-                };
+                let run = slot.read_extras(code, String::new(), &*area);
                 if run.may_have_user_actions() {
                     self.keep(&run);
                 }
@@ -117,14 +146,25 @@ impl RunStore {
         }
     }
 
-    /// Saves as many of the newest runs as fit. The others stay in memory.
-    fn set_recent(&mut self, mut runs: Vec<StoredRun>) {
-        runs.truncate(CAPACITY);
-        let fits = |count: &usize| {
-            self.site
-                .set(KEY, &runs[..*count].iter().map(to_line).collect::<String>())
-        };
-        let is_complete = (1..=runs.len()).rev().find(fits) == Some(runs.len());
+    /// Saves the newest run, and as many of the others as the size limit allows. Those that don't fit in storage stay in memory.
+    pub(super) fn set_recent(&mut self, mut runs: Vec<StoredRun>) {
+        let (mut text, mut ends) = (String::new(), Vec::new());
+        runs.retain(|run| {
+            let line = to_line(run);
+            let is_kept = ends
+                .first()
+                .is_none_or(|newest| text.len() - newest + line.len() <= MAX_BYTES);
+            if is_kept {
+                text += &line;
+                ends.push(text.len());
+            }
+            is_kept
+        });
+        let is_complete = self.site.set_all(&[(KEY, &text)]);
+        if !is_complete {
+            // Each write that fits replaces a shorter one, so the search leaves the longest in storage.
+            let _ = ends.partition_point(|end| self.site.set(KEY, &text[..*end]));
+        }
         self.unsaved_recent = (!is_complete).then(|| (runs, self.site.get(KEY)));
     }
 }

@@ -43,17 +43,49 @@ impl RunSlot {
     pub(super) fn read(self, area: &dyn StorageArea) -> Option<StoredRun> {
         let code = area.get(&self.key("run"))?;
         let is_untouched = area.get(&self.key("untouched")).as_deref() == Some(run_checksum(&code));
-        let run = StoredRun {
-            slot: self,
-            code,
-            state: area.get(&self.key("at")).unwrap_or_default(),
-            has_user_actions: false,
-        };
+        let run = self.read_extras(code, area.text(&self.key("at")), area);
         Some(StoredRun {
             has_user_actions: !is_untouched && run.may_have_user_actions(),
             ..run
         })
     }
+
+    /// Returns a run with the time, the lesson and the console that the slot has.
+    pub(super) fn read_extras(
+        self,
+        code: String,
+        state: String,
+        area: &dyn StorageArea,
+    ) -> StoredRun {
+        let [about, files, output] =
+            ["about", "files", "output"].map(|name| area.text(&self.key(name)));
+        StoredRun::from_fields(self, [code, state, about, files, output])
+    }
+
+    pub(super) fn erase(self, area: &dyn StorageArea) {
+        for name in ["run", "untouched", "at", "about", "files", "output"] {
+            area.remove(&self.key(name));
+        }
+    }
+}
+
+/// The place in a lesson at which a run was saved.
+#[derive(Clone, PartialEq, Eq, Debug)]
+pub struct LessonOrigin {
+    pub lesson: String,
+    /// The zero-based step, or the number of steps for the summary.
+    pub step: usize,
+    /// The number of times that the lesson's work had been cleared when the run began.
+    pub clear_count: u64,
+}
+
+/// The console of a run, in the console's own encodings. Both texts are empty if it hasn't been used.
+#[derive(Clone, PartialEq, Eq, Debug, Default)]
+pub struct StoredConsole {
+    /// The files and the command history.
+    pub files: String,
+    /// The latest output of each branch.
+    pub output: String,
 }
 
 #[derive(Clone, PartialEq, Eq, Debug)]
@@ -66,9 +98,52 @@ pub struct StoredRun {
     pub state: String,
     /// Whether the user has acted in the run. The actions of a script, a link or a file don't count.
     pub has_user_actions: bool,
+    /// The time of the user's last action, in milliseconds since the Unix epoch, or 0 if it is unknown.
+    pub acted_at: u64,
+    pub origin: Option<LessonOrigin>,
+    pub console: StoredConsole,
 }
 
 impl StoredRun {
+    /// Creates a run with user actions from the values of the keys `run`, `at`, `about`, `files` and `output`.
+    pub fn from_fields(
+        slot: RunSlot,
+        [code, state, about, files, output]: [String; 5],
+    ) -> StoredRun {
+        let mut words = about.splitn(4, ' ');
+        let [acted_at, step, clear_count] = [(); 3].map(|()| {
+            words
+                .next()
+                .and_then(|it| it.parse::<u64>().ok())
+                .unwrap_or(0)
+        });
+        let origin = words.next().map(|lesson| LessonOrigin {
+            lesson: lesson.to_owned(),
+            step: step as usize,
+            clear_count,
+        });
+        StoredRun {
+            slot,
+            code,
+            state,
+            has_user_actions: true,
+            acted_at,
+            origin,
+            console: StoredConsole { files, output },
+        }
+    }
+
+    /// Returns the value of the key `about`.
+    pub(super) fn about(&self) -> String {
+        match &self.origin {
+            Some(it) => format!(
+                "{} {} {} {}",
+                self.acted_at, it.step, it.clear_count, it.lesson
+            ),
+            None => self.acted_at.to_string(),
+        }
+    }
+
     /// Returns `None` if the run is damaged, or from a later version.
     pub fn actions(&self) -> Option<RunActions> {
         Saved::from_text(&self.code).ok().map(RunActions::new)
@@ -79,15 +154,30 @@ impl StoredRun {
         self.actions().is_none_or(|it| !it.is_empty())
     }
 
-    /// Returns `false` if `area` is full.
+    /// Returns `false` if `area` is full. It then has its earlier run, or this one without its latest console.
     pub(super) fn write(&self, area: &dyn StorageArea) -> bool {
-        let set = |name, value| area.set(&self.slot.key(name), value);
+        let key = |name| self.slot.key(name);
         let untouched = if self.has_user_actions {
             ""
         } else {
             run_checksum(&self.code)
         };
-        set("run", &self.code) && set("untouched", untouched) && set("at", &self.state)
+        let run = [
+            (&key("run")[..], &self.code[..]),
+            (&key("untouched"), untouched),
+            (&key("at"), &self.state),
+            (&key("about"), &self.about()),
+        ];
+        if !area.set_all(&run) {
+            return false;
+        }
+        let fits = area.set_all(&[(&key("files"), &self.console.files)])
+            && area.set_all(&[(&key("output"), &self.console.output)]);
+        if !fits {
+            // It may be the output of another run.
+            area.remove(&key("output"));
+        }
+        fits
     }
 }
 

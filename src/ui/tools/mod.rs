@@ -52,6 +52,7 @@ pub mod submissions;
 pub mod timeline;
 pub mod vitals;
 pub mod what_if;
+pub mod work_file;
 
 use super::layout;
 use super::player::{
@@ -101,6 +102,7 @@ register_tools! {
         ImageExport(image_export)
         Share(share)
         RecentRuns(recent_runs)
+        WorkFile(work_file)
     }
     views {
         // view    area      title              tab id         focus selector     opener selector

@@ -2,7 +2,8 @@
 
 use crate::cluster::Action;
 use crate::kv::Request;
-use crate::timeline::Saved;
+use crate::timeline::{MAX_BRANCHES, Saved};
+use crate::ui::browser::format_local_time;
 use crate::ui::components::{button, close_button, on_click};
 use crate::ui::player::{Chunk, Effect, Player, Tool};
 use crate::ui::storage::{RunActions, RunSlot, StoredRun};
@@ -30,6 +31,26 @@ pub struct State {
     pub offer: Option<(StoredRun, Key)>,
     /// The reason why the current run isn't saved, until the user dismisses it.
     pub warning: Option<Key>,
+    pub limit: Option<LimitNotice>,
+}
+
+/// The change that has kept the current run within the limits of a recording.
+pub enum LimitNotice {
+    /// The branch with this name was deleted.
+    DroppedBranch(String),
+    /// The latest actions were undone.
+    Undone,
+}
+
+impl LimitNotice {
+    fn text(&self) -> String {
+        match self {
+            LimitNotice::DroppedBranch(name) => {
+                tr!("recent.dropped-branch", n = MAX_BRANCHES, branch = name)
+            }
+            LimitNotice::Undone => tr!("recent.undone").to_owned(),
+        }
+    }
 }
 
 struct RecentRow {
@@ -52,13 +73,17 @@ impl Tool for State {
             Message::Reopen(index) => self.rows.get(index).map(|it| it.run.clone()),
             Message::ReopenReplaced => self.offer.clone().map(|it| it.0),
             Message::DismissNotice => {
-                (self.offer, self.warning) = (None, None);
+                (self.offer, self.warning, self.limit) = (None, None, None);
                 None
             }
         };
         if let Some(run) = run {
             player.emit(Effect::ReopenRun(run));
         }
+    }
+
+    fn reset(&mut self) {
+        self.limit = None;
     }
 
     fn language_changed(&mut self) {
@@ -138,6 +163,7 @@ pub fn view_list(state: &State) -> Html {
             <li>
                 <button type="button" class="btn" disabled={row.is_current} onclick={on_click(Message::Reopen(index))}>
                     <span>{row.label.clone()}</span>{" "}
+                    if row.run.acted_at > 0 { <time class="dim">{format_local_time(row.run.acted_at)}</time>{" "} }
                     <b>{if row.is_current { tr!("recent.current") } else { tr!("recent.reopen") }}</b>
                 </button>
             </li>
@@ -154,9 +180,10 @@ pub fn view_list(state: &State) -> Html {
 pub fn view_notice(state: &State) -> Html {
     html! {
         <div class="run-notice" aria-live="polite">
-            if state.offer.is_some() || state.warning.is_some() {
+            if state.offer.is_some() || state.warning.is_some() || state.limit.is_some() {
                 <p>
                     if let Some((_, sentence)) = &state.offer { {tr(*sentence)}{" "} }
+                    if let Some(limit) = &state.limit { {limit.text()}{" "} }
                     {state.warning.map(tr)}
                 </p>
                 if state.offer.is_some() { {button("btn", tr!("recent.reopen"), Message::ReopenReplaced)} }

@@ -1,5 +1,5 @@
 //! View models for lessons and FAQ pages: the text of a step, the lesson timeline, the key table, the FAQ animations,
-//! and lints for FAQ entries and glossary terms. `quorum::view` re-exports this crate as `lesson`.
+//! a student's saved work, and lints for FAQ entries and glossary terms. `quorum::view` re-exports this crate as `lesson`.
 //!
 //! This crate is internal. The docs of `quorum` say which items keep working.
 
@@ -12,6 +12,7 @@ mod page;
 mod quiz_score;
 mod rewind;
 mod rule_impact;
+mod saved_work;
 mod task_needs;
 mod terms;
 mod timeline;
@@ -37,6 +38,7 @@ pub use url::{faq_url, glossary_url, linked_lesson_name, page_url, source_urls};
 #[doc(hidden)]
 pub use {
     rewind::{Rewind, StudentRun},
+    saved_work::{ImportError, LessonProgress, LessonWork, WorkFile},
     task_needs::TaskNeeds,
     vocabulary::{FIRST_LESSONS, Vocabulary},
 };

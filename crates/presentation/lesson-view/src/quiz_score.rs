@@ -17,14 +17,15 @@ pub enum AnswerState {
     Skipped,
     /// The first answer was right.
     Right,
-    /// The first and the latest answer were wrong.
+    /// All answers were wrong.
     Wrong,
-    /// The first answer was wrong, and the latest one was right.
+    /// The first answer was wrong, and a later one was right.
     Corrected,
 }
 
 use AnswerState::{Corrected, NoQuestion, Open, Right, Skipped, Wrong};
 
+/// The stored character of each state, in the order of the variants.
 const CODES: [(AnswerState, char); 6] = [
     (NoQuestion, '.'),
     (Open, '?'),
@@ -33,6 +34,29 @@ const CODES: [(AnswerState, char); 6] = [
     (Wrong, '0'),
     (Corrected, 'c'),
 ];
+
+impl AnswerState {
+    pub(crate) fn from_code(code: char) -> Option<AnswerState> {
+        Some(CODES.iter().find(|(_, known)| *known == code)?.0)
+    }
+
+    pub(crate) fn code(self) -> char {
+        CODES[self as usize].1
+    }
+
+    pub(crate) fn is_answered(self) -> bool {
+        matches!(self, Right | Wrong | Corrected)
+    }
+
+    /// Returns the state of a question that was in this state, and `later` in another attempt. The first answer counts.
+    pub(crate) fn followed_by(self, later: AnswerState) -> AnswerState {
+        match (self, later) {
+            (Wrong, Right | Corrected) => Corrected,
+            (Open, _) | (Skipped, Right | Wrong | Corrected) => later,
+            _ => self,
+        }
+    }
+}
 
 /// The state of each step of a lesson. A later answer never changes the number of right first answers.
 #[derive(Clone, PartialEq, Eq, Debug)]
@@ -68,8 +92,7 @@ impl QuizScore {
         let blank: Vec<_> = steps
             .map(|step| step.question.as_ref().map_or(NoQuestion, |_| Open))
             .collect();
-        let decode = |code| Some(CODES.iter().find(|(_, known)| *known == code)?.0);
-        let stored: Option<Vec<_>> = text.chars().map(decode).collect();
+        let stored: Option<Vec<_>> = text.chars().map(AnswerState::from_code).collect();
         let is_question = |state: &AnswerState| *state != NoQuestion;
         let fits = |stored: &Vec<_>| {
             let questions = stored.iter().map(is_question);
@@ -83,12 +106,7 @@ impl QuizScore {
         let Some(state) = self.0.get_mut(step) else {
             return;
         };
-        *state = match (*state, is_right) {
-            (NoQuestion | Right, _) => return,
-            (Open | Skipped, true) => Right,
-            (Wrong | Corrected, true) => Corrected,
-            (_, false) => Wrong,
-        };
+        *state = state.followed_by(if is_right { Right } else { Wrong });
     }
 
     /// Marks the unanswered questions as skipped. Call it when the student reaches the end of the lesson.
@@ -129,9 +147,9 @@ impl QuizScore {
 
 impl Display for QuizScore {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        let encode = |state| CODES.iter().find(|(known, _)| known == state);
-        let mut codes = self.0.iter().filter_map(encode);
-        codes.try_for_each(|(_, code)| f.write_char(*code))
+        self.0
+            .iter()
+            .try_for_each(|state| f.write_char(state.code()))
     }
 }
 
@@ -173,9 +191,9 @@ mod tests {
             (1, false, ".0??", 0),
             (1, true, ".c??", 0),
             (1, true, ".c??", 0),
-            (1, false, ".0??", 0),
-            (2, true, ".01?", 1),
-            (2, false, ".01?", 1),
+            (1, false, ".c??", 0),
+            (2, true, ".c1?", 1),
+            (2, false, ".c1?", 1),
         ] {
             score.record(step, is_right);
             assert_eq!(score.to_string(), expected);

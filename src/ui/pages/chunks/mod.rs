@@ -19,6 +19,7 @@ use crate::cluster::{OperationId, WorldOptions};
 use crate::raft::NodeId;
 use crate::script::{SCENARIOS, Scenario};
 use crate::ui::player::{Player, ViewId};
+use crate::ui::storage::StoredConsole;
 use crate::ui::tools::{self, Tools};
 use crate::view::inspector::why::Topic;
 use crate::words::Language;
@@ -56,6 +57,9 @@ entry_points! { lesson {
     fn on_step_changed(page: &mut Page) { page.tools.lesson.enter_phase(&mut page.player) }
     fn check_user_action(page: &mut Page) { page.tools.lesson.after_user_input(&mut page.player) }
     fn on_language_changed(page: &mut Page) { page.tools.lesson.reload_for_language(&mut page.player) }
+    fn sync_saved_work(page: &mut Page) { page.tools.lesson.sync_saved_work(&mut page.player) }
+    fn retry_writes(page: &Page) { page.player.saved_work.retry_writes() }
+    fn forget_run(page: &mut Page) { page.forget_lesson_run() }
     fn reset_other_tools(page: &mut Page) { page.reset_tools_except_lesson() }
     fn refresh_knowledge(page: &mut Page, member: NodeId) { page.refresh_member_view(member) }
     /// Runs one script statement. Returns the error message if it fails.
@@ -103,6 +107,8 @@ entry_points! { incident {
 
 entry_points! { export {
     fn view_notes(page: &Page) -> Html { NotesRoute::view(page) }
+    fn sync_drafts(page: &mut Page) { page.tools.notes.sync_drafts(&page.player) }
+    fn retry_writes(page: &Page) { page.player.saved_work.retry_writes() }
     fn prepare_tab(page: &mut Page) { page.prepare_export_tab() }
     fn view_tab(page: &Page) -> Html { views::sharing::view_export_tab(page) }
     /// Renders the storyboard for a printout, and returns it after its title.
@@ -112,6 +118,8 @@ entry_points! { export {
 
 entry_points! { console {
     fn view(page: &Page) -> Html { tools::console::view(&page.tools.console, &page.player, tools::lesson::view_task_instruction(&page.tools.lesson)) }
+    fn encode(tools: &Tools, player: &Player) -> StoredConsole { tools.console.encode(&player.session) }
+    fn delete_files(page: &mut Page) { *page.tools.console = Default::default() }
     fn sync_to_playhead(page: &mut Page) { page.tools.console.sync(&mut page.player) }
 }}
 

@@ -127,7 +127,9 @@ impl Navigator {
     /// Reloads the document. A location that has opened resumes the stored run, or else the one in `run_fragment`.
     pub fn reload(&mut self, run_fragment: Option<String>) -> Effect {
         if !self.is_navigating() {
+            let step = self.location.get(Parameter::Step).map(str::to_owned);
             self.location.clear_start();
+            self.location.set(Parameter::Step, step.as_deref());
         }
         if let Some(fragment) = run_fragment {
             self.location.fragment = fragment;

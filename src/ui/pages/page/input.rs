@@ -173,7 +173,7 @@ impl Page {
     /// Handles a click on a prerendered button. `previewed_step` is the zero-based lesson step that was on screen.
     pub(crate) fn press_static_button(&mut self, name: &str, previewed_step: Option<usize>) {
         // The lesson opens at a different step if another tab has changed the saved progress in the meantime.
-        let open_step = self.tools.lesson.guide().map(|guide| guide.step_index());
+        let open_step = self.tools.lesson.guide().map(|guide| guide.screen_index());
         if let Some((previewed, open)) = previewed_step.zip(open_step)
             && previewed != open
         {

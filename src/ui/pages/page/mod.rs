@@ -129,6 +129,7 @@ impl Page {
         }
         if is_edited || is_scripted {
             self.tools.recent_runs.offer = None;
+            self.drop_excess_branches();
         }
         self.apply_effects();
         self.route.after_update(self);
@@ -191,6 +192,8 @@ impl Page {
                 Effect::ShowLessonOnly => self.set_lesson_only(true),
                 Effect::ShowIncident(incident) => chunks::incident::show(self, incident),
                 Effect::ResumeSession(session) => self.resume_session(*session),
+                Effect::RestoreConsole(stored) => self.tools.console.to_restore = Some(stored),
+                Effect::ForgetLessonRun => chunks::lesson::forget_run(self),
                 Effect::ReopenRun(run) => self.open_stored_run(run),
                 Effect::OpenFailed(was_stored) => self.on_open_failed(was_stored),
                 Effect::PrefillConsole(line) => {
@@ -217,6 +220,7 @@ impl Page {
                 | Effect::Download(..)
                 | Effect::Print
                 | Effect::SaveLocal(..)
+                | Effect::ShowImportResult(_)
                 | Effect::RespondToHost(..) => self.effects.push(effect),
             }
         }

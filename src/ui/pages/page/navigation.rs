@@ -76,6 +76,9 @@ impl Page {
         };
         let mut change = self.navigator.url_for(&screen, has_arrived);
         change.location = route_for(screen.route).describe(self, change.location);
+        if screen.resumes_from_storage && screen.lesson.is_some() {
+            self.tools.lesson.describe_step(&mut change.location);
+        }
         self.effects.extend(self.navigator.apply(change));
     }
 
@@ -127,12 +130,20 @@ impl Page {
                 if self.tools.lesson.url_id() == Some(&name)
                     && self.tools.lesson.error().is_none() => {}
             Some(name) => {
-                if let Some(run) = self.runs.load(RunSlot::Lesson) {
-                    self.tools.lesson.set_saved_run(decode_stored_run(&run));
-                }
+                self.tools.lesson.start = Some(self.lesson_start());
                 self.update(lesson::Message::Open(name).into());
             }
             None => self.open_saved_run(),
+        }
+    }
+
+    fn lesson_start(&self) -> lesson::LessonStart {
+        let step = self.location().get(Parameter::Step);
+        let run = self.runs.load(RunSlot::Lesson);
+        lesson::LessonStart {
+            step: step.and_then(|it| it.trim().parse::<usize>().ok()?.checked_sub(1)),
+            last_place: self.runs.last_place(),
+            run: run.and_then(|run| Some((decode_stored_run(&run).ok()?, run))),
         }
     }
 

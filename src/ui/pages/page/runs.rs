@@ -19,6 +19,10 @@ impl Page {
     fn start_run(&mut self, session: Session, script: Option<ScriptUsage>, is_playing: bool) {
         self.player.replace_session(session, is_playing);
         self.player.script = script;
+        // The files outlive a run, but the output doesn't.
+        if let Some(stored) = &mut self.tools.console.to_restore {
+            stored.output.clear();
+        }
         chunks::apply_lifecycle(&mut self.tools, Lifecycle::NewRun(&self.player));
     }
 
@@ -132,6 +136,7 @@ impl Page {
         let parameters = self.navigator.take_pending_parameters();
         (self.player.status, self.tools.recent_runs.offer) = (None, None);
         self.replace_session(session, false, Some(&run));
+        self.tools.console.to_restore = Some(run.console.clone());
         self.layout.close_overlays();
         if run.has_user_actions {
             self.runs.record_user_action(&self.player);

@@ -1,9 +1,13 @@
-//! Passes the run on screen to the [`RunKeeper`], and its reports to *Recent runs*.
+//! Passes the run on screen to the [`RunKeeper`], its reports to *Recent runs*, and changes in storage to the tools.
 
 use super::Page;
+use crate::ui::pages::chunks;
 use crate::ui::pages::routes::Persistence;
 use crate::ui::pages::runs::encoder::RunEncoder;
 use crate::ui::pages::runs::keeper::{RunKeeper, SaveReport};
+use crate::ui::pages::runs::limits;
+use crate::ui::player::Chunk;
+use crate::ui::tools::recent_runs::LimitNotice;
 
 impl Page {
     /// Gives the route's slot to the current run, if either has changed. Returns whether it did.
@@ -44,6 +48,8 @@ impl Page {
 
     /// Calls `save` with the current run, and shows what it reports. Returns whether to re-render.
     fn save_with(&mut self, save: &dyn Fn(&mut RunKeeper, &RunEncoder) -> SaveReport) -> bool {
+        let has_dropped =
+            self.runs.has_unsaved_actions(&self.player) && self.drop_excess_branches();
         // Unlike `run_encoder`, this doesn't borrow `self.runs`.
         let location = self.navigator.location();
         let run = RunEncoder::new(
@@ -55,6 +61,15 @@ impl Page {
             location,
         );
         let report = save(&mut self.runs, &run);
+        if let Some(point) = report.last_within_limits {
+            if point.revert(&mut self.player.session).is_some() {
+                self.tools.recent_runs.limit = Some(LimitNotice::Undone);
+                self.player.playback.is_playing = false;
+                self.refresh();
+            }
+            self.save_with(&|runs, run| runs.save_again(run));
+            return true;
+        }
         let is_listed = report.has_written && self.layout.is_sharing();
         let has_notice = report.has_new_warning || report.offer.is_some();
         if report.has_new_warning {
@@ -66,7 +81,49 @@ impl Page {
         if is_listed {
             self.list_recent_runs();
         }
-        has_notice || is_listed
+        has_notice || is_listed || has_dropped
+    }
+
+    /// Makes room for a new branch, and says so. Returns whether a branch had to go.
+    pub(super) fn drop_excess_branches(&mut self) -> bool {
+        let sandbox = self.tools.lesson.guide().and_then(|it| it.sandbox_branch());
+        let Some(name) = limits::drop_excess_branches(&mut self.player.session, sandbox) else {
+            return false;
+        };
+        self.tools.recent_runs.limit = Some(LimitNotice::DroppedBranch(name));
+        true
+    }
+
+    /// Writes the work that didn't fit in storage again. Never call it for another tab's write: a failing attempt can send a
+    /// storage event too, and two tabs would answer each other forever.
+    pub(crate) fn retry_saving(&mut self) {
+        if Chunk::Lesson.is_loaded() {
+            chunks::lesson::retry_writes(self);
+        } else if Chunk::Export.is_loaded() {
+            chunks::export::retry_writes(self);
+        }
+        self.sync_saved_work();
+    }
+
+    /// Shows the work that another tab has saved.
+    pub(crate) fn sync_saved_work(&mut self) {
+        if Chunk::Lesson.is_loaded() {
+            chunks::lesson::sync_saved_work(self);
+        }
+        if Chunk::Export.is_loaded() {
+            chunks::export::sync_drafts(self);
+        }
+        self.apply_effects();
+        self.refresh();
+    }
+
+    /// Deletes the run of the open lesson, with the console's files. The lesson then starts a new one.
+    pub(in crate::ui::pages) fn forget_lesson_run(&mut self) {
+        self.runs.remove_cleared(&self.player);
+        self.tools.console.to_restore = None;
+        if Chunk::Console.is_loaded() {
+            chunks::console::delete_files(self);
+        }
     }
 
     pub(super) fn list_recent_runs(&mut self) {

@@ -10,7 +10,7 @@ use crate::ui::pages::{PlaygroundRoute, Route as _, chunks, route_for};
 use crate::ui::player::{Chunk, FastForwardTarget, ViewId};
 use crate::ui::router::{Location, Parameter, RouteId};
 use crate::ui::storage::RunStore;
-use crate::ui::tools::{experiments, lesson, scenarios, what_if};
+use crate::ui::tools::{experiments, scenarios, what_if};
 use crate::view::playground::{TOUR_CLUSTER_SIZE, new_cluster_with_version, new_paper_cluster};
 use crate::view::settings::Preset;
 use crate::words::tr;
@@ -50,6 +50,7 @@ impl Page {
         };
         let route = location.route;
         page.navigator = Navigator::start(location, is_framed);
+        page.player.saved_work = store.work.clone();
         page.runs = RunKeeper::new(store, is_framed);
         if let Some(parameters) = page.navigator.pending_parameters() {
             page.player.permissions = parameters.permissions.clone();
@@ -126,17 +127,13 @@ impl Page {
             self.player.playback.set_speed(speed);
         }
         let position = self.tools.lesson.name_step_and_count();
-        if let (Some(step), Some((_, resumed, steps))) = (parameters.step, position) {
-            // `step == steps` is valid: it is the lesson's end screen.
-            if step > steps {
-                let (value, expected) = ((step + 1).to_string(), format!("step={steps}"));
-                self.navigator
-                    .report_error(invalid_value_error("step", &value, &expected));
-            }
-            // Opening the step again would restart its task.
-            if step != resumed {
-                self.update(lesson::Message::GoToStep(step).into());
-            }
+        // The lesson has opened at that step. `step == steps` is valid: it is the lesson's end screen.
+        if let (Some(step), Some((_, _, steps))) = (parameters.step, position)
+            && step > steps
+        {
+            let (value, expected) = ((step + 1).to_string(), format!("step={steps}"));
+            self.navigator
+                .report_error(invalid_value_error("step", &value, &expected));
         }
         if let Some(at) = parameters.seek_to {
             self.player.seek_time(at);

@@ -15,7 +15,7 @@ use crate::ui::pages::views::panels::{
 use crate::ui::pages::views::root::view_overlays;
 use crate::ui::pages::{Page, chunks};
 use crate::ui::player::{CardPlacement, Chunk, Exports, Navigation, Policy, ViewId, WhyPlacement};
-use crate::ui::router::{Location, Parameter, RouteId};
+use crate::ui::router::{Location, RouteId};
 use crate::ui::storage::RunSlot;
 use crate::ui::tools::{Message, client, help, knowledge, lesson, log, share, stage, status_line};
 use crate::words::tr;
@@ -149,18 +149,8 @@ impl Route for LessonRoute {
         }
     }
 
-    /// Removes `step` once the student has moved on. The saved progress has the step then.
-    fn describe(&self, page: &Page, mut location: Location) -> Location {
-        let open = page
-            .tools
-            .lesson
-            .guide()
-            .map(|it| (it.step_index() + 1).to_string());
-        if page.runs.resumes_from_storage(&page.player)
-            && open.is_some_and(|it| location.get(Parameter::Step) != Some(&it))
-        {
-            location.set(Parameter::Step, None);
-        }
+    /// Leaves out the view, which each step chooses.
+    fn describe(&self, _: &Page, location: Location) -> Location {
         location
     }
 

@@ -5,10 +5,10 @@ use super::playground_state;
 use super::saved_position::SavedPosition;
 use crate::ui::layout::Layout;
 use crate::ui::pages::hidden_scene::HiddenScene;
-use crate::ui::pages::{Persistence, Route};
-use crate::ui::player::{Playback, Player};
+use crate::ui::pages::{Persistence, Route, chunks};
+use crate::ui::player::{Chunk, Playback, Player};
 use crate::ui::router::Location;
-use crate::ui::storage::run_checksum;
+use crate::ui::storage::{LessonOrigin, StoredConsole, run_checksum};
 use crate::ui::tools::Tools;
 
 /// The parts of the page that are saved with a run.
@@ -78,8 +78,27 @@ impl ShownRun for RunEncoder<'_> {
             Persistence::Playground => {
                 let state =
                     playground_state::encode(self.tools, self.layout, self.player, self.location);
-                (session.save_branch().to_base64url(), state)
+                let saved = session.save_branch();
+                // Playback alone can outgrow the limits of a recording, and the run would no longer open.
+                let last_code = last_code.filter(|_| saved.check().is_err());
+                (
+                    last_code.map_or_else(|| saved.to_base64url(), str::to_owned),
+                    state,
+                )
             }
+        }
+    }
+
+    fn origin(&self) -> Option<LessonOrigin> {
+        self.tools.lesson.run_origin()
+    }
+
+    fn console(&self) -> StoredConsole {
+        match &self.tools.console.to_restore {
+            _ if self.persistence == Persistence::Playground => StoredConsole::default(),
+            Some(stored) => stored.clone(),
+            None if Chunk::Console.is_loaded() => chunks::console::encode(self.tools, self.player),
+            None => StoredConsole::default(),
         }
     }
 }

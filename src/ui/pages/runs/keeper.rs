@@ -1,7 +1,8 @@
 //! [`RunKeeper`]: saves the run in the slot of the current route, and reports a run that it replaces there.
 
+use super::limits::SavePoint;
 use crate::ui::player::Player;
-use crate::ui::storage::{RunActions, RunSlot, RunStore, StoredRun};
+use crate::ui::storage::{LessonOrigin, RunActions, RunSlot, RunStore, StoredConsole, StoredRun};
 use crate::words::{Key, key};
 
 /// The run on screen.
@@ -11,6 +12,11 @@ pub trait ShownRun {
 
     /// Returns the encoded run and its playback state. `last_code` is the last result, if there was no action since.
     fn encode(&self, last_code: Option<&str>) -> (String, String);
+
+    /// Returns the place in the open lesson, if there is one.
+    fn origin(&self) -> Option<LessonOrigin>;
+
+    fn console(&self) -> StoredConsole;
 }
 
 /// The consequences of a save that the user must see.
@@ -22,6 +28,8 @@ pub struct SaveReport {
     pub has_new_warning: bool,
     /// Whether the whole run was written, which may have changed [`RunKeeper::recent`].
     pub has_written: bool,
+    /// The last version that was saved, if the run has outgrown the limits of a recording since.
+    pub last_within_limits: Option<SavePoint>,
 }
 
 /// The state of the current run in storage. It tells runs apart by [`Player::run_generation`].
@@ -39,6 +47,9 @@ pub struct RunKeeper {
     /// `Session::edits` at the last save.
     saved_edits: u64,
     last_saved: Option<(StoredRun, RunActions)>,
+    save_point: Option<SavePoint>,
+    /// The time of the user's last action in the run that is being saved, or 0.
+    acted_at: u64,
     /// The stored run that is being replayed.
     opening: Option<StoredRun>,
     warning: Option<Key>,
@@ -124,6 +135,16 @@ impl RunKeeper {
         self.store.load(slot)
     }
 
+    pub fn last_place(&self) -> Option<LessonOrigin> {
+        self.store.last_place()
+    }
+
+    /// Deletes the stored runs of the lesson on screen, whose work has been cleared.
+    pub fn remove_cleared(&mut self, player: &Player) {
+        self.store
+            .remove_cleared(&RunActions::new(player.session.save()));
+    }
+
     /// Returns the user's run in the workbench's slot, if the current run would replace it there and add nothing.
     pub fn better_workbench_run(&self, player: &Player) -> Option<StoredRun> {
         if self.claimed_slot(player) == player.policy.storage {
@@ -159,7 +180,7 @@ impl RunKeeper {
             return SaveReport::default();
         };
         (self.claim, self.last_saved) = (Some((slot, player.run_generation())), None);
-        self.saved_edits = player.session.edits();
+        (self.saved_edits, self.save_point, self.acted_at) = (player.session.edits(), None, 0);
         let stored = self
             .store
             .load(slot)
@@ -178,10 +199,12 @@ impl RunKeeper {
             }
         }
         // A lesson resumes its run by itself.
-        let stored_actions = stored.and_then(|stored| stored.actions());
-        if stored_actions
-            .is_some_and(|actions| RunActions::new(player.session.save()).contains(&actions))
+        if let Some(stored) = stored
+            && stored
+                .actions()
+                .is_some_and(|actions| RunActions::new(player.session.save()).contains(&actions))
         {
+            self.acted_at = stored.acted_at;
             self.record_user_action(player);
         }
         self.write(run, slot, false)
@@ -200,14 +223,28 @@ impl RunKeeper {
             let stored = StoredRun {
                 code,
                 state,
+                origin: run.origin(),
+                console: run.console(),
                 ..last
             };
+            // Unlike the playback state, files must not be lost without a warning.
+            if stored.console.files != last.console.files {
+                self.last_saved = Some((last, actions));
+                return self.write(run, slot, false);
+            }
             if stored != last {
                 self.store.save_state(&stored, &last.code);
             }
             self.last_saved = Some((stored, actions));
         }
         SaveReport::default()
+    }
+
+    /// Writes the whole run, after it was too large and has been reverted.
+    pub fn save_again(&mut self, run: &impl ShownRun) -> SaveReport {
+        let slot = self.active_slot(run.player());
+        slot.map(|slot| self.write(run, slot, false))
+            .unwrap_or_default()
     }
 
     /// Saves the run, and gives *Recent runs* its last moment too.
@@ -227,7 +264,7 @@ impl RunKeeper {
         if let Some((last, _)) = &self.last_saved
             && self.has_unsaved_actions(run.player())
             && let stored = self.to_stored_run(run, last.slot)
-            && stored.actions().is_some()
+            && stored.actions().is_some_and(|it| it.is_within_limits())
         {
             self.store.save_state(&stored, &last.code);
         }
@@ -240,33 +277,45 @@ impl RunKeeper {
             code,
             state,
             has_user_actions: self.has_user_actions(run.player()),
+            acted_at: self.acted_at,
+            origin: run.origin(),
+            console: run.console(),
         }
     }
 
     /// Writes the whole run, which `is_edited` unless it has just been opened.
     fn write(&mut self, run: &impl ShownRun, slot: RunSlot, is_edited: bool) -> SaveReport {
-        let stored = self.to_stored_run(run, slot);
+        let mut stored = self.to_stored_run(run, slot);
         self.saved_edits = run.player().session.edits();
-        let (last, before) = self.last_saved.take().unzip();
-        let Some(actions) = stored.actions() else {
-            // The run exceeds the limits of a recording. Its last version stays, with the playhead that belongs to it.
+        let Some(actions) = stored.actions().filter(RunActions::is_within_limits) else {
+            // Its last version stays, with the playhead that belongs to it.
+            let last_within_limits = self.save_point.take();
+            self.last_saved.take_if(|_| last_within_limits.is_none());
             return SaveReport {
-                has_new_warning: self.set_warning(Some(key!("recent.too-large"))),
+                has_new_warning: last_within_limits.is_none()
+                    && self.set_warning(Some(key!("recent.too-large"))),
+                last_within_limits,
                 ..SaveReport::default()
             };
         };
-        let replaced = self
-            .store
-            .save(&stored, &actions, last.as_ref().map(|last| &last.code[..]));
-        if is_edited
+        let (last, before) = self.last_saved.take().unzip();
+        let has_acted = is_edited
             && stored.has_user_actions
             && before
                 .as_ref()
-                .is_none_or(|before| !before.is_same(&actions))
-        {
+                .is_none_or(|before| !before.is_same(&actions));
+        if has_acted {
+            self.acted_at = self.store.work.now();
+            stored.acted_at = self.acted_at;
+        }
+        let replaced = self
+            .store
+            .save(&stored, &actions, last.as_ref().map(|last| &last.code[..]));
+        if has_acted {
             self.store.record_action(&stored, &actions, before.as_ref());
         }
         self.last_saved = Some((stored, actions));
+        self.save_point = Some(SavePoint::of(&run.player().session));
         // An embedded lesson has no *Share*.
         let warning = match (slot, self.is_framed) {
             (RunSlot::Lesson, true) => key!("recent.not-stored"),
@@ -278,6 +327,7 @@ impl RunKeeper {
             offer: replaced.map(|replaced| (replaced, key!("recent.replaced"))),
             has_new_warning: self.set_warning(self.store.has_failed().then_some(warning)),
             has_written: true,
+            last_within_limits: None,
         }
     }
 
@@ -306,6 +356,14 @@ mod tests {
         fn encode(&self, last_code: Option<&str>) -> (String, String) {
             let code = last_code.map_or_else(|| self.session.save().to_base64url(), str::to_owned);
             (code, self.session.now().0.to_string())
+        }
+
+        fn origin(&self) -> Option<LessonOrigin> {
+            None
+        }
+
+        fn console(&self) -> StoredConsole {
+            StoredConsole::default()
         }
     }
 
@@ -388,8 +446,14 @@ mod tests {
                 false
             }
             fn remove(&self, _: &str) {}
+            fn keys(&self) -> Vec<String> {
+                Vec::new()
+            }
         }
-        let mut keeper = RunKeeper::new(RunStore::new(Rc::new(FullArea), Rc::new(FullArea)), false);
+        let mut keeper = RunKeeper::new(
+            RunStore::new(Rc::new(FullArea), Rc::new(FullArea), || 0),
+            false,
+        );
         let mut player = claimed_player(&mut keeper, true);
         assert!(crash(&mut keeper, &mut player, 1).has_new_warning);
         assert!(!crash(&mut keeper, &mut player, 2).has_new_warning);

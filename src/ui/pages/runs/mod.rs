@@ -3,5 +3,6 @@
 
 pub mod encoder;
 pub mod keeper;
+pub(super) mod limits;
 pub mod playground_state;
 pub mod saved_position;

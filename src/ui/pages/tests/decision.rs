@@ -150,7 +150,7 @@ fn page_is_independent_of_what_infra3_cannot_know() {
     let text = fs::read_to_string(format!("lessons/{LESSON}/en.md")).unwrap();
     let snapshot = |text: &str, step: usize| {
         let mut page = new_page(5);
-        page.send(lesson::Message::FileLoaded(Ok(text.to_owned())));
+        page.send(lesson::Message::SetDraft(text.to_owned()));
         page.send(lesson::Message::ToggleStepScript);
         page.send(lesson::Message::GoToStep(step));
         let error = page.tools.lesson.error();

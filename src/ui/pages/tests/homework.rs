@@ -38,6 +38,10 @@ fn isolate_the_leader(page: &mut Page) {
 
 fn submission_link(page: &mut Page) -> String {
     page.send_to_form(FormMessage::CopyLink);
+    if page.tools.lesson.submission_link().is_none() {
+        page.send_to_form(FormMessage::SetName("Someone".to_owned()));
+        page.send_to_form(FormMessage::CopyLink);
+    }
     page.tools.lesson.submission_link().unwrap()
 }
 

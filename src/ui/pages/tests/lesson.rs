@@ -3,6 +3,7 @@
 use super::*;
 use crate::lessons::{StepPhase, UiPart};
 use crate::ui::pages::ReportedState;
+use crate::ui::storage::{RunSlot, StoredRun};
 use crate::ui::tools::inspector::{self, why};
 use crate::ui::tools::lesson;
 use serde_json::json;
@@ -27,6 +28,26 @@ impl Page {
     /// Sends a message to the homework submission form.
     pub(super) fn send_to_form(&mut self, message: lesson::FormMessage) {
         self.send(lesson::Message::Submission(message));
+    }
+
+    /// Returns the saved progress of each lesson that has any, as `name:step`.
+    pub(super) fn stored_progress(&self) -> String {
+        self.stored_list(|it| it.progress.to_string())
+    }
+
+    pub(super) fn stored_scores(&self) -> String {
+        self.stored_list(|it| it.answers.clone())
+    }
+
+    fn stored_list(&self, value: fn(&crate::view::lesson::LessonWork) -> String) -> String {
+        let lessons = self.player.saved_work.export().lessons;
+        let entries = lessons
+            .iter()
+            .map(|(name, work)| format!("{name}:{}", value(work)));
+        entries
+            .filter(|it| !it.ends_with(':'))
+            .collect::<Vec<_>>()
+            .join(" ")
     }
 
     pub(super) fn phase(&self) -> Option<StepPhase> {
@@ -59,9 +80,15 @@ pub(super) fn lesson_page(name: &str) -> Page {
 pub(super) fn reloaded_lesson(previous: &Page, name: &str) -> Page {
     let (code, position) = reload::saved_state(previous);
     let mut page = new_page(5);
-    let state = &mut page.tools.lesson;
-    state.progress = previous.tools.lesson.progress.clone();
-    state.set_saved_run(decode_saved_run(&code, position.as_ref()));
+    let saved = decode_saved_run(&code, position.as_ref()).unwrap();
+    let mut run = StoredRun::from_fields(RunSlot::Lesson, Default::default());
+    run.origin = previous.tools.lesson.run_origin();
+    page.player.saved_work = previous.player.saved_work.clone();
+    page.tools.lesson.start = Some(lesson::LessonStart {
+        step: run.origin.as_ref().map(|it| it.step),
+        last_place: None,
+        run: Some((saved, run)),
+    });
     page.send(lesson::Message::Open(name.to_owned()));
     page.fetch_files();
     page
@@ -157,7 +184,7 @@ fn stuck_student_gets_hints_and_the_solution() {
     page.play_to_phase(StepPhase::Done { by_learner: false });
     page.send(lesson::Message::Next);
     assert_eq!(page.phase(), Some(StepPhase::Finished));
-    let progress = page.tools.lesson.progress.to_string();
+    let progress = page.stored_progress();
     assert_eq!(progress, "leader-crashes:done");
 }
 

@@ -40,12 +40,12 @@ fn custom_lesson_opens_from_its_link_alone() {
     assert_eq!(student.take_fetch_urls(), [""; 0], "nothing is fetched");
     assert_eq!(student.route.id().name(), "lesson");
     assert_eq!(student.player.frame().member_ids.len(), 3);
-    assert_eq!(student.tools.lesson.draft, None, "it is not a draft");
+    assert_eq!(student.tools.lesson.draft.text(), None, "it is not a draft");
     let locator = student.tools.lesson.url_id();
     assert_eq!(locator, Some(&link[..]), "a reload finds it again");
 
     student.send(lesson::Message::Next);
-    let progress = student.tools.lesson.progress.to_string();
+    let progress = student.stored_progress();
     assert!(progress.starts_with("own-"), "{progress}");
     assert!(progress.ends_with(":2"), "{progress}");
     let other = link_to(&SOURCE.replace("First", "Another"));
@@ -67,9 +67,9 @@ fn opening_a_lesson_link_keeps_the_users_draft() {
     let link = link_to(&SOURCE.replace("First", "Another"));
     let mut teacher = teacher_page(SOURCE);
     teacher.send(lesson::Message::Open(link));
-    assert_eq!(teacher.tools.lesson.draft.as_deref(), Some(SOURCE));
+    assert_eq!(teacher.tools.lesson.draft.text(), Some(SOURCE));
     teacher.send(lesson::Message::Open(String::new()));
-    assert_eq!(teacher.tools.lesson.draft.as_deref(), Some(SOURCE));
+    assert_eq!(teacher.tools.lesson.draft.text(), Some(SOURCE));
 }
 
 #[test]
@@ -139,6 +139,7 @@ fn submission_link_includes_the_custom_lesson() {
     };
     teacher.frame_after(1_000);
     assert!(is_offered(&mut teacher));
+    teacher.send_to_form(FormMessage::SetName("Ana".to_owned()));
     teacher.send_to_form(FormMessage::CopyLink);
     let link = teacher.tools.lesson.submission_link().unwrap();
     let submission = Homework::from_link(&link)

@@ -2,6 +2,7 @@
 
 use super::*;
 use crate::cluster::EtcdVersion;
+use crate::ui::storage::StorageArea;
 use crate::ui::tools::log_editor::{Message as Edit, RunKind};
 use crate::ui::tools::{lesson, share};
 
@@ -94,10 +95,12 @@ fn cluster_or_file_opened_from_a_lesson_survives_a_reload() {
 }
 
 #[test]
-fn step_leaves_the_url_when_the_student_moves_on() {
+fn url_has_a_step_only_where_the_saved_progress_would_open_another() {
     let mut tab = Tab::open("?lesson=keys&step=2");
     assert_eq!(tab.url(), "?lesson=keys&step=2");
     tab.press("step:2");
+    assert_eq!(tab.url(), "?lesson=keys&step=3");
+    tab.press("step:0");
     assert_eq!(tab.url(), "?lesson=keys");
 }
 

@@ -41,7 +41,7 @@ fn each_example_keeps_its_changes_until_they_are_discarded() {
     assert_contains(&previewed(&tab), "partition 3 | 3");
     tab.send(Notes::Choose(0));
     assert_eq!(previewed(&tab), "start 5 members");
-    tab.send(Notes::RestoreExample);
+    tab.send(Notes::Draft(crate::ui::storage::DraftMessage::Discard));
     tab.send(Notes::UpdatePreview);
     assert_contains(&previewed(&tab), "blue via S2");
 }
@@ -108,7 +108,7 @@ fn long_script_is_played_in_slices_until_it_changes() {
 }
 
 fn open_file(tab: &mut Tab, name: &str, text: &str) {
-    tab.send(Notes::FileRead(Ok((name.to_owned(), text.into()))));
+    tab.send(Notes::FileRead(Ok((name.to_owned(), text.into())), None));
     while let Some((slice, _)) = tab.next_tool_work_message() {
         tab.send(slice);
     }

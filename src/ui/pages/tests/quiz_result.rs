@@ -5,15 +5,15 @@ use super::*;
 use crate::lessons::StepPhase;
 use crate::ui::browser::{HostCall, ListedLesson};
 use crate::ui::scheduler::Shared;
-use crate::ui::storage::EntryList;
 use crate::ui::tools::lesson::Message as Lesson;
+use crate::view::lesson::WorkFile;
 use std::fs;
 
 /// A lesson with questions in steps 2, 3 and 5 of 6.
 const NAME: &str = "how-many-may-fail";
 
 impl Page {
-    fn choose(&mut self, is_right: bool) {
+    pub(super) fn choose(&mut self, is_right: bool) {
         let question = self.tools.lesson.guide().unwrap().question().unwrap();
         let mut choices = question.choices.iter();
         let index = choices.position(|it| it.is_right == is_right).unwrap();
@@ -71,7 +71,7 @@ pub(super) fn course_page(name: &str) -> Page {
 #[test]
 fn result_counts_right_first_answers_and_lists_the_others() {
     let mut page = lesson_page(NAME);
-    assert_eq!(page.tools.lesson.scores.0, "");
+    assert_eq!(page.stored_scores(), "");
     page.finish_with(&[(1, false), (2, true), (2, false)]);
     let dom = page.dom();
     assert_eq!(dom.text(".quiz-result h2"), "1 of 3 right on the first try");
@@ -84,7 +84,7 @@ fn result_counts_right_first_answers_and_lists_the_others() {
     );
     assert_contains(&dom.text(".quiz-result ol"), "Can the other three members");
     assert!(page.tools.lesson.announcement.starts_with("1 of 3 right"));
-    assert_eq!(page.tools.lesson.scores.get(NAME), Some(".01.-."));
+    assert_eq!(page.stored_scores(), format!("{NAME}:.01.-."));
 }
 
 #[test]
@@ -166,7 +166,7 @@ fn lesson_without_questions_has_no_score() {
     let mut page = lesson_page("stop-four");
     page.finish_with(&[]);
     assert!(!page.dom().has(".quiz-result"));
-    assert_eq!(page.tools.lesson.scores.0, "");
+    assert_eq!(page.stored_scores(), "");
 }
 
 #[test]
@@ -175,7 +175,9 @@ fn graded_lesson_uses_the_answers_of_the_lms_instead_of_the_stored_ones() {
         let mut page = new_page(5);
         let stored = format!("{NAME}:.1-.1.");
         page.tools.lesson.is_lms_graded = is_graded;
-        page.tools.lesson.scores = EntryList(stored.clone());
+        page.player
+            .saved_work
+            .import(WorkFile::from_text(&format!("{NAME}:1\n{stored}")).unwrap());
         page.send(Lesson::Open(NAME.to_owned()));
         page.fetch_files();
         page.enqueue_host_call(HostCall {
@@ -185,7 +187,7 @@ fn graded_lesson_uses_the_answers_of_the_lms_instead_of_the_stored_ones() {
         });
         page.finish_with(&[(1, true)]);
         assert!(page.text(".quiz-result h2").starts_with(expected));
-        assert_eq!(page.tools.lesson.scores.0, stored);
+        assert_eq!(page.stored_scores(), stored);
     }
 }
 
@@ -264,7 +266,7 @@ fn draft_has_no_stored_score_and_its_result_follows_an_edit() {
     page.send(Lesson::SetDraft(text.replace("Text.\n", question)));
     page.finish_with(&[(0, true)]);
     assert!(page.text(".quiz-result h2").starts_with("1 of 1"));
-    assert_eq!(page.tools.lesson.scores.0, "");
+    assert_eq!(page.stored_scores(), "");
 }
 
 #[test]
@@ -274,5 +276,5 @@ fn score_is_stored_for_a_file_with_a_space_in_its_name() {
     page.send(Lesson::Open("week 1.md".to_owned()));
     page.respond_to_fetch("week 1.md", Ok(&text));
     page.finish_with(&[(1, true)]);
-    assert_eq!(page.tools.lesson.scores.0, "week%201.md:.1-.-.");
+    assert_eq!(page.stored_scores(), "week 1.md:.1-.-.");
 }

@@ -2,7 +2,7 @@
 
 use super::*;
 use crate::cluster::Action;
-use crate::timeline::Saved;
+use crate::timeline::{BranchId, Saved};
 use crate::ui::storage::{RunStore, StorageArea};
 use crate::ui::tools::log_editor::{Message as Edit, RunKind};
 use crate::ui::tools::recent_runs::Message::{DismissNotice, Reopen, ReopenReplaced};
@@ -14,11 +14,9 @@ fn tab_with_write(url: &str) -> Tab {
     tab
 }
 
-fn load_iframe(tab: &mut Tab, url: &str) {
-    let store = RunStore::for_iframe(tab.session.clone(), tab.local.clone());
-    let progress = tab.tools.lesson.progress.clone();
+pub(super) fn load_iframe(tab: &mut Tab, url: &str) {
+    let store = RunStore::for_iframe(tab.session.clone(), tab.local.clone(), tab::fake_clock);
     tab.page = Page::start(Location::parse(url, true), store, true, false);
-    tab.tools.lesson.progress = progress;
     tab.settle();
     tab.fetch_files();
 }
@@ -129,7 +127,7 @@ fn generated_runs_and_links_displace_nothing_from_the_list_or_the_next_visit() {
 }
 
 #[test]
-fn list_has_the_five_latest_runs_once_each() {
+fn list_has_each_run_once_with_the_time_of_its_last_action() {
     let mut tab = Tab::open("?workbench");
     for n in 1..=7 {
         tab.new_cluster(3);
@@ -137,13 +135,18 @@ fn list_has_the_five_latest_runs_once_each() {
         tab.reload();
         tab.write(&format!("<b>|%{n}"));
     }
-    for (index, n) in (3..=7).rev().enumerate() {
+    for (index, n) in (1..=7).rev().enumerate() {
         let mut other = Tab::with_storage("", tab.local.clone());
-        assert_eq!(other.recent_labels().len(), 5);
+        assert_eq!(other.recent_labels().len(), 7);
         other.send(Reopen(index));
         assert!(other.shows(&format!("<b>|%{n}")) && other.url() == "?workbench");
         other.send(Navigation::OpenView(ViewId::File));
         assert_contains(&other.text(".recent-runs [disabled]"), &format!("<b>|%{n}"));
+        let times = other.dom().texts(".recent-runs time");
+        assert!(
+            times.len() == 7 && times.is_sorted_by(|a, b| a > b),
+            "{times:?}"
+        );
     }
 }
 
@@ -173,10 +176,28 @@ fn two_tabs_that_continue_one_run_keep_both_versions() {
 fn run_that_has_left_the_list_returns_to_it_when_it_is_replaced() {
     let mut tab = tab_with_write("?workbench");
     tab.follow_link("");
-    for n in 0..5 {
-        tab.send(playground::Message::Reset);
-        tab.write(&n.to_string());
-    }
+    tab.write("home");
+    let newest = tab
+        .local
+        .get("quorum.recent")
+        .unwrap()
+        .lines()
+        .next()
+        .unwrap()
+        .to_owned();
+    let filler = format!("quorum.|{}|\n", "x".repeat(1_000_000 - 15));
+    let list = tab.local.get("quorum.recent").unwrap().replacen(
+        &format!("{newest}\n"),
+        &format!("{newest}\n{filler}"),
+        1,
+    );
+    tab.local.insert("quorum.recent", &list);
+    tab.write("more");
+    assert_eq!(
+        tab.recent_labels().len(),
+        2,
+        "the list is limited by its size"
+    );
     assert!(!tab.recent_labels().concat().contains("mine"));
     tab.press("workbench");
     assert_contains(&tab.recent_labels()[0], "mine");
@@ -266,9 +287,10 @@ fn full_storage_gives_a_notice_and_keeps_the_runs_in_memory() {
 }
 
 #[test]
-fn run_beyond_the_limits_of_a_recording_says_so_and_keeps_its_last_version() {
+fn actions_beyond_the_limits_of_a_recording_are_undone_and_saving_continues() {
     for url in ["", "?workbench"] {
         let mut tab = tab_with_write(url);
+        let count = tab.player.session.past_actions().count();
         for byte in 0..6 {
             let request = crate::kv::Request::put("big", vec![byte; 1_000_000]);
             tab.player
@@ -282,10 +304,50 @@ fn run_beyond_the_limits_of_a_recording_says_so_and_keeps_its_last_version() {
         }
         tab.flush_actions();
         tab.save_run();
-        assert_contains(&tab.text(".run-notice"), "too large to save");
+        assert_contains(&tab.text(".run-notice"), "latest actions were undone");
+        let names: Vec<String> = tab.player.session.branches().map(|it| it.name).collect();
+        assert_eq!(
+            (tab.player.session.past_actions().count(), &names[..]),
+            (count, &["main".to_owned()][..])
+        );
+        tab.write("more");
         tab.reload();
-        assert!(tab.shows("mine"), "{url}");
+        assert!(tab.shows("mine") && tab.shows("more"), "{url}");
     }
+}
+
+#[test]
+fn at_the_limit_of_branches_the_oldest_unnamed_one_goes_or_else_the_new_one() {
+    let mut tab = tab_with_write("?workbench");
+    (0..199).for_each(|_| tab.player.session.fork());
+    tab.player
+        .session
+        .rename_branch(BranchId(1), "kept")
+        .unwrap();
+    let write_in_the_past = |tab: &mut Tab, value: &str| {
+        tab.advance(10_000);
+        tab.send(Navigation::Press(Control::Step(false)));
+        tab.write(value);
+    };
+    write_in_the_past(&mut tab, "past");
+    assert_contains(
+        &tab.text(".run-notice"),
+        "the oldest unnamed one, branch 3, was deleted",
+    );
+    tab.reload();
+    let names: Vec<String> = tab.player.session.branches().map(|it| it.name).collect();
+    assert!(tab.shows("past") && names.len() == 200 && names[..3] == ["main", "kept", "branch 4"]);
+
+    (2..200).for_each(|id| {
+        tab.player
+            .session
+            .rename_branch(BranchId(id), &id.to_string())
+            .unwrap()
+    });
+    tab.save_run();
+    write_in_the_past(&mut tab, "refused");
+    assert_contains(&tab.text(".run-notice"), "latest actions were undone");
+    assert!(tab.player.session.branches().count() == 200 && !tab.shows("refused"));
 }
 
 #[test]

@@ -15,12 +15,10 @@ pub(super) fn saved_state(page: &Page) -> (String, Option<SavedPosition>) {
 impl Page {
     pub(super) fn restore_saved_run(&mut self, code: String, position: Option<SavedPosition>) {
         let state = position.map(|it| it.to_text()).unwrap_or_default();
-        self.open_stored_run(StoredRun {
-            slot: RunSlot::Workbench,
-            code,
-            state,
-            has_user_actions: true,
-        });
+        self.open_stored_run(StoredRun::from_fields(
+            RunSlot::Workbench,
+            [code, state, String::new(), String::new(), String::new()],
+        ));
         self.refresh();
     }
 

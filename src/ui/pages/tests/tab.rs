@@ -12,15 +12,12 @@ pub struct FakeStorage {
     items: RefCell<BTreeMap<String, String>>,
     /// Whether values can no longer grow.
     pub is_full: Cell<bool>,
+    pub attempted_writes: Cell<usize>,
 }
 
 impl FakeStorage {
     pub fn insert(&self, key: &str, value: &str) {
         assert!(self.set(key, value));
-    }
-
-    pub fn keys(&self) -> Vec<String> {
-        self.items.borrow().keys().cloned().collect()
     }
 }
 
@@ -30,6 +27,7 @@ impl StorageArea for FakeStorage {
     }
 
     fn set(&self, key: &str, value: &str) -> bool {
+        self.attempted_writes.update(|count| count + 1);
         let fits = !self.is_full.get() || self.get(key).is_some_and(|old| value.len() <= old.len());
         if fits {
             self.items.borrow_mut().insert(key.into(), value.into());
@@ -40,6 +38,16 @@ impl StorageArea for FakeStorage {
     fn remove(&self, key: &str) {
         self.items.borrow_mut().remove(key);
     }
+
+    fn keys(&self) -> Vec<String> {
+        self.items.borrow().keys().cloned().collect()
+    }
+}
+
+/// Returns a time that is a minute later at each call.
+pub fn fake_clock() -> u64 {
+    thread_local!(static NOW: Cell<u64> = const { Cell::new(1_800_000_000_000) });
+    NOW.replace(NOW.get() + 60_000)
 }
 
 pub struct Tab {
@@ -88,12 +96,11 @@ impl Tab {
 
     /// Loads the document, without waiting for a long run to open.
     pub fn start_loading(&mut self, url: &str) {
+        self.page.retry_saving();
         self.page.save_before_leaving();
         self.history[self.index].0 = url.into();
-        let store = RunStore::new(self.session.clone(), self.local.clone());
-        let progress = self.tools.lesson.progress.clone();
+        let store = RunStore::new(self.session.clone(), self.local.clone(), fake_clock);
         self.page = Page::start(Location::parse(url, false), store, false, false);
-        self.tools.lesson.progress = progress;
         self.page.settle();
     }
 
@@ -125,6 +132,13 @@ impl Tab {
 
     pub fn send(&mut self, message: impl Into<Message>) {
         self.page.send(message);
+        self.finish();
+    }
+
+    /// Delivers the event that another tab has written to local storage.
+    pub fn sync(&mut self) {
+        self.page.sync_saved_work();
+        self.page.settle();
         self.finish();
     }
 

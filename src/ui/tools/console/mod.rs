@@ -2,9 +2,9 @@
 //!
 //! [`Shell`] and [`Process`](crate::etcdctl::Process) interpret command lines and produce their output; this module
 //! connects them to the simulation run. All output is tagged with the simulation step at which it was printed, so
-//! seeking back shows the console as it was then. Switching to another timeline branch discards the commands and the
-//! output from after the fork.
+//! seeking back shows the console as it was then. Each timeline branch has its own output and commands.
 
+mod branches;
 mod console_command;
 mod editor;
 mod history_search;
@@ -16,6 +16,7 @@ mod paste_tests;
 #[cfg(test)]
 mod restore_tests;
 mod screen;
+mod storage;
 mod sync;
 mod table;
 #[cfg(test)]
@@ -30,10 +31,12 @@ use crate::etcdctl::{LineResult, ProcessEffects, Shell};
 use crate::raft::NodeId;
 use crate::timeline::BranchId;
 use crate::ui::player::{Chunk, Permission, Player, Tool};
+use crate::ui::storage::StoredConsole;
 use crate::view::{
     client_views, inspector::keys::clipped, lossy_text, request_form::choose_client,
 };
 use crate::words::tr;
+use branches::ParkedOutput;
 use console_command::{ConsoleCommand, required_client_for};
 use history_search::HistorySearch;
 use std::collections::VecDeque;
@@ -97,6 +100,12 @@ pub struct State {
     /// The progress of *Add member* or *Remove member*.
     membership_change: Option<Box<membership::Procedure>>,
     last_synced_branch: Option<BranchId>,
+    /// The output of the other branches on which the console has been.
+    parked_outputs: Vec<ParkedOutput>,
+    /// The running commands that the current branch doesn't have, each with a branch that does.
+    parked_commands: Vec<(BranchId, ConsoleCommand)>,
+    /// The console of a run that has been opened from storage, until this tool's chunk has loaded.
+    pub to_restore: Option<StoredConsole>,
     /// The number of events in the simulation's trace (event log) that the console has already processed.
     trace_cursor: usize,
 }
@@ -141,6 +150,7 @@ impl Tool for State {
     fn reset(&mut self) {
         *self = State {
             shell: std::mem::take(&mut self.shell).into_new_terminal(),
+            to_restore: self.to_restore.take(),
             ..State::default()
         };
     }
@@ -250,6 +260,8 @@ impl State {
                 let action = process.take_action();
                 let acts =
                     action.is_some() || will_change_simulation(&reaction, player.session.world());
+                // The echoed line belongs to the branch on which the command runs.
+                let echo = typed_at.and_then(|_| self.screen.take_last_at_step(step));
                 if acts && !player.session.is_live() {
                     player.session.fork();
                     self.sync_branch(player);
@@ -257,8 +269,8 @@ impl State {
                 // The command's action becomes the next simulation step. The echoed line must not be visible before
                 // that step.
                 let start_step = step + u64::from(acts);
-                if typed_at.is_some() {
-                    self.screen.move_last_to_step(step, start_step);
+                if let Some(echo) = echo {
+                    self.screen.print(start_step, echo.style, &echo.text);
                 }
                 let line = self.shell.command_text().to_owned();
                 let mut running = ConsoleCommand::new(process, line, client, start_step);

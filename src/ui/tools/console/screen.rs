@@ -3,6 +3,7 @@
 use crate::etcdctl::{HINT_PREFIX, Output, Stream, was_interrupted};
 use crate::ui::scheduler::Shared;
 use crate::words::tr;
+use std::rc::Rc;
 
 const MAX_SCROLLBACK_BLOCKS: usize = 2_000;
 
@@ -23,7 +24,7 @@ pub enum OutputStyle {
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct OutputBlock {
     /// The simulation step after which the text was printed.
-    step: u64,
+    pub(super) step: u64,
     pub style: OutputStyle,
     /// One or more lines. The last one may be incomplete.
     pub text: String,
@@ -48,10 +49,13 @@ pub fn join_partial_lines(blocks: &[OutputBlock]) -> Vec<OutputBlock> {
     lines
 }
 
+/// Output blocks, ordered by simulation step. Branches share those from before their fork.
+pub(super) type Scrollback = Vec<Rc<OutputBlock>>;
+
 /// The console's output on the current timeline branch, ordered by simulation step.
 #[derive(Default)]
 pub struct Screen {
-    scrollback: Vec<OutputBlock>,
+    pub(super) scrollback: Scrollback,
     /// The output printed up to the playhead.
     pub visible: Shared<Vec<OutputBlock>>,
 }
@@ -64,12 +68,12 @@ impl Screen {
         match self.scrollback[..at].last_mut() {
             _ if text.is_empty() => {}
             Some(last) if last.step == step && last.style == style && !is_input => {
-                last.text.push_str(text);
+                Rc::make_mut(last).text.push_str(text);
             }
             _ => {
                 let text = text.to_owned();
                 let block = OutputBlock { step, style, text };
-                self.scrollback.insert(at, block);
+                self.scrollback.insert(at, Rc::new(block));
             }
         }
         let excess = self.scrollback.len().saturating_sub(MAX_SCROLLBACK_BLOCKS);
@@ -105,19 +109,18 @@ impl Screen {
         }
     }
 
-    /// Finds the last output block printed at or before simulation step `step`, and changes its step to `later`.
-    pub fn move_last_to_step(&mut self, step: u64, later: u64) {
-        let until = self.block_count_at_step(step);
-        if let Some(last) = self.scrollback[..until].last_mut() {
-            last.step = later;
-        }
+    /// Removes and returns the last output block printed at or before simulation step `step`.
+    pub fn take_last_at_step(&mut self, step: u64) -> Option<Rc<OutputBlock>> {
+        let last = self.block_count_at_step(step).checked_sub(1)?;
+        Some(self.scrollback.remove(last))
     }
 
     /// Updates `visible` to the output printed up to and including simulation step `step`.
     pub fn show_up_to_step(&mut self, step: u64) {
         let until = self.block_count_at_step(step);
-        if self.visible.as_slice() != &self.scrollback[..until] {
-            self.visible = Shared::new(self.scrollback[..until].to_vec());
+        let blocks = self.scrollback[..until].iter().map(|it| &**it);
+        if !self.visible.iter().eq(blocks.clone()) {
+            self.visible = Shared::new(blocks.cloned().collect());
         }
     }
 

@@ -1,5 +1,5 @@
-//! Keeps the console in sync with the simulation run: delivers trace events to running commands, applies the output and
-//! actions that the commands produce, and handles switches between timeline branches.
+//! Keeps the console in sync with the simulation run: delivers trace events to running commands, and applies the output and
+//! actions that the commands produce.
 
 use super::console_command::ConsoleCommand;
 use super::{OutputStyle, State};
@@ -7,7 +7,7 @@ use crate::cluster::{
     Action, ActionError, Member, ProcessId, ProgramEvent, TraceEvent, TraceEventKind,
 };
 use crate::etcdctl::ProcessEffects;
-use crate::timeline::{BranchId, BranchInfo, Session};
+use crate::timeline::Session;
 use crate::ui::player::Player;
 use crate::words::tr;
 use std::mem::take;
@@ -17,6 +17,9 @@ impl State {
     /// Then shows the console's output up to the playhead.
     pub fn sync(&mut self, player: &mut Player) {
         self.sync_branch(player);
+        if let Some(stored) = self.to_restore.take() {
+            self.restore(&stored, &player.session);
+        }
         for (step, program, event) in self.take_new_events(&player.session) {
             let commands = self.foreground.take().into_iter();
             let mut commands: Vec<_> = commands.chain(self.background.drain(..)).collect();
@@ -50,36 +53,6 @@ impl State {
             _ => None,
         };
         unread.filter_map(program_event).collect()
-    }
-
-    /// If the timeline has switched to another branch, discards the output and the commands from after the fork.
-    pub(super) fn sync_branch(&mut self, player: &Player) {
-        let session = &player.session;
-        let branch = session.current_branch();
-        let before = self.last_synced_branch.replace(branch);
-        let Some(before) = before.filter(|before| *before != branch) else {
-            return;
-        };
-        let shared = last_common_step(session, before, branch).min(session.steps());
-        self.typeahead.clear();
-        self.screen.truncate_after(shared);
-        self.abandon_membership_change(shared);
-        let is_after_fork = |command: &ConsoleCommand| command.start_step > shared;
-        if self.foreground.take_if(|job| is_after_fork(job)).is_some() {
-            self.shell.discard_line();
-        }
-        self.background.retain(|job| !is_after_fork(job));
-        // Binary search for the first trace event after the fork.
-        let trace = session.trace();
-        let (mut low, mut high) = (0, trace.len());
-        while low < high {
-            let middle = low + (high - low) / 2;
-            match trace.get(middle) {
-                Some(event) if event.step <= shared => low = middle + 1,
-                _ => high = middle,
-            }
-        }
-        self.trace_cursor = low;
     }
 
     /// Applies the effects that a command has produced: prints its output and performs its actions in the simulation.
@@ -194,21 +167,4 @@ impl State {
             self.unprinted_exit_status = Some((running.last_event_step, code));
         }
     }
-}
-
-/// Returns the last simulation step that two timeline branches share.
-fn last_common_step(session: &Session, first: BranchId, other: BranchId) -> u64 {
-    let branches: Vec<BranchInfo> = session.branches().collect();
-    // Yields a branch and its ancestors, each with the last step that it shares with the branch.
-    let ancestors = |id: BranchId| {
-        std::iter::successors(Some((id, u64::MAX)), |(id, same)| {
-            let branch = branches.iter().find(|branch| branch.id == *id)?;
-            Some((branch.parent?, branch.fork.step.min(*same)))
-        })
-    };
-    let common = ancestors(first).find_map(|(origin, same)| {
-        let (_, other_same) = ancestors(other).find(|(id, _)| *id == origin)?;
-        Some(same.min(other_same))
-    });
-    common.unwrap_or(0)
 }

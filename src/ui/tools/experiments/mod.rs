@@ -29,8 +29,6 @@ pub struct State {
     /// The name of the experiment that was started last, and the `Player::run_generation` of its run.
     pub started: Option<(String, u64)>,
     pub is_list_open: bool,
-    /// The names of the experiments that the user has finished, separated by spaces.
-    pub finished: String,
     pub prompt: Option<ExperimentPrompt>,
     /// Whether playback has already stopped for the current prompt.
     has_held: bool,
@@ -103,10 +101,6 @@ impl State {
         Experiment::named(self.active_name(player)?)
     }
 
-    fn has_finished(&self, experiment: &Experiment) -> bool {
-        self.finished.split(' ').any(|name| name == experiment.name)
-    }
-
     /// Recomputes the prompt, and holds playback if the user has to act at this moment.
     pub fn refresh_prompt(
         &mut self,
@@ -123,8 +117,8 @@ impl State {
             clients,
             !player.playback.is_playing,
         );
-        if prompt.is_conclusion && !self.has_finished(experiment) {
-            self.finished = format!("{} {}", experiment.name, self.finished);
+        if prompt.is_conclusion && self.prompt.as_ref().is_none_or(|it| !it.is_conclusion) {
+            player.saved_work.finish_experiments(&[experiment.name]);
         }
         let is_due = prompt.is_urgent && player.session.next_action().is_none();
         if !std::mem::replace(&mut self.has_held, is_due) && is_due {

@@ -16,7 +16,7 @@ pub fn view_list_button(class: &'static str, label: &'static str) -> Html {
 /// Renders the list if it is open, or else the current prompt. `link_target` is the `target` of the link to a lesson.
 pub fn view(state: &State, player: &Player, link_target: Option<&'static str>) -> Html {
     if state.is_list_open {
-        return view_list(state);
+        return view_list(&player.saved_work.finished_experiments());
     }
     let Some((experiment, prompt)) = state.active(player).zip(state.prompt.as_ref()) else {
         return Html::default();
@@ -40,17 +40,15 @@ pub fn view(state: &State, player: &Player, link_target: Option<&'static str>) -
     }
 }
 
-fn view_list(state: &State) -> Html {
-    let done = EXPERIMENTS
-        .iter()
-        .filter(|it| state.has_finished(it))
-        .count();
+fn view_list(finished: &[String]) -> Html {
+    let has_finished = |experiment: &Experiment| finished.iter().any(|it| it == experiment.name);
+    let done = EXPERIMENTS.iter().filter(|it| has_finished(it)).count();
     let item = |experiment: &Experiment| {
         html! {
             <li>
                 <button type="button" onclick={on_click(Message::Start(experiment.name.to_owned()))}>
                     {experiment.title()}
-                    if state.has_finished(experiment) {
+                    if has_finished(experiment) {
                         <b role="img" aria-label={tr!("experiment.done")}>{"✓"}</b>
                     } else {
                         <span aria-hidden="true">{"›"}</span>

@@ -3,13 +3,13 @@
 use super::{Message, State};
 use crate::lessons::{MAX_LESSON_BYTES, check_with_source};
 use crate::ui::browser::read_text_file;
-use crate::ui::components::{button, file_button, on_input, source_editor};
+use crate::ui::components::{button, file_button, on_input, source_editor, view_draft_bar};
 use crate::ui::player::dispatcher;
 use crate::words::{Language, tr};
 use web_sys::File;
 use yew::prelude::*;
 
-/// The name under which progress in the user's draft lesson is stored. No lesson of the course has this name.
+/// The name of the user's draft lesson. No lesson of the course has this name.
 pub const DRAFT_NAME: &str = "own";
 /// The initial text of the lesson editor.
 pub const EXAMPLE_LESSON: &str = include_str!("example.md");
@@ -42,7 +42,7 @@ pub fn read_lesson_files(files: &[File]) {
 
 /// Renders the lesson editor, with the draft's errors or lints below it.
 pub fn view_editor(state: &State) -> Html {
-    let text = state.draft.as_deref().unwrap_or_default();
+    let text = state.draft_text();
     let problems = state.error.as_ref().unwrap_or(&state.lint_output);
     html! {
         <div class="lesson-text own">
@@ -54,6 +54,7 @@ pub fn view_editor(state: &State) -> Html {
                 </span>
             </div>
             {source_editor(tr!("lesson.own"), text.to_owned(), on_input(Message::SetDraft), html! { if !problems.is_empty() { <pre>{problems}</pre> } })}
+            {view_draft_bar(&state.draft, tr!("draft.discard"), Message::Draft)}
         </div>
     }
 }
@@ -62,10 +63,7 @@ impl State {
     /// Plays the draft lesson through as a student would, and stores the resulting lints in `lint_output`.
     pub(super) fn lint_draft(&mut self) {
         self.needs_lint = false;
-        let open = self
-            .open_lesson
-            .as_ref()
-            .filter(|open| open.name == DRAFT_NAME);
+        let open = self.open_lesson.as_ref().filter(|_| self.shows_draft());
         let lints = open.map(|open| check_with_source(open.guide.lesson(), &open.markdown));
         let lines = lints.into_iter().flatten().map(|lint| lint.to_string());
         self.lint_output = lines.collect::<Vec<_>>().join("\n");

@@ -1,20 +1,32 @@
 //! Loads a lesson: fetches it from the server, decodes it from a share link, or reads the editor's text or a file.
 
-use super::editor::{DRAFT_NAME, EXAMPLE_LESSON};
-use super::submission::load_homework;
+use super::editor::DRAFT_NAME;
+use super::saved_work::{Arrival, load_work};
 use super::{Message, OpenLesson, State};
 use crate::base::pasted;
 use crate::lessons::{
-    Guide, Lesson, SharedLesson, UiPart, lint_edition_fallback, play_with_edition_fallback,
-    script_to_lesson_markdown, step_epilogues,
+    Guide, Homework, Lesson, SharedLesson, UiPart, play_with_edition_fallback, step_epilogues,
 };
 use crate::script::Failure;
+use crate::timeline::Saved;
 use crate::ui::player::{Effect, Navigation, Player, ViewId};
+use crate::ui::storage::{LESSON_EDITOR, LessonOrigin, StoredRun};
 use crate::view::Wording;
 use crate::view::lesson::{self as view, QuizScore, Vocabulary, source_urls};
 use crate::view::submissions::Assignment;
 use crate::words::{language, tr};
 use std::collections::BTreeSet;
+
+/// The place at which a lesson opens, if that isn't only a matter of the saved progress.
+#[derive(Default)]
+pub struct LessonStart {
+    /// The zero-based step that the URL names.
+    pub step: Option<usize>,
+    /// The place at which this iframe was before its host page reloaded.
+    pub last_place: Option<LessonOrigin>,
+    /// The stored run of any lesson, decoded at its last playhead.
+    pub run: Option<(Saved, StoredRun)>,
+}
 
 impl State {
     /// Abandons the lesson that is being fetched, if any.
@@ -27,10 +39,9 @@ impl State {
     pub(super) fn load(&mut self, name: String, player: &mut Player) {
         self.is_editing = name.is_empty();
         if self.is_editing {
-            let text = self.draft.as_deref().unwrap_or(EXAMPLE_LESSON).to_owned();
-            return self.set_draft(text, player);
+            self.draft.open(&player.saved_work.editor(LESSON_EDITOR));
+            return self.show_draft(player);
         }
-        self.load_stored_progress();
         match SharedLesson::from_link(&name) {
             Some(Ok(shared)) => {
                 self.loading_name = None;
@@ -38,7 +49,7 @@ impl State {
                 self.parse_and_open(shared.name(), shared.to_link(), "lesson", text, player);
             }
             Some(Err(error)) => {
-                (self.error, self.loading_name) = (Some(error.wording()), None);
+                (self.error, self.loading_name, self.start) = (Some(error.wording()), None, None);
                 player.emit(Navigation::OpenView(ViewId::Lesson));
             }
             None => {
@@ -46,50 +57,6 @@ impl State {
                 player.emit(Effect::fetch(url, Message::Loaded));
                 (self.error, self.loading_name) = (None, Some(name));
             }
-        }
-    }
-
-    /// Replaces the text of the user's draft lesson and reopens it. Called after every edit.
-    pub(super) fn set_draft(&mut self, text: String, player: &mut Player) {
-        self.draft = Some(text.as_str().into());
-        (self.needs_lint, self.lint_output) = (true, String::new());
-        if !self.draft_translations.is_empty() {
-            self.draft_translations
-                .insert(language().code().to_owned(), text.clone());
-        }
-        self.parse_and_open(DRAFT_NAME.to_owned(), String::new(), "lesson", text, player);
-    }
-
-    /// Opens the contents of a file, either a lesson or a script, as the user's draft.
-    pub(super) fn open_file(&mut self, file: Result<String, String>, player: &mut Player) {
-        match file {
-            Ok(text) => self.set_draft(script_to_lesson_markdown(&text).unwrap_or(text), player),
-            Err(why) => self.error = Some(why),
-        }
-        // Only the editor shows that a statement fails in the current edition.
-        if let Some(open) = &self.lesson_to_activate {
-            self.is_editing |=
-                !lint_edition_fallback(open.guide.lesson(), &open.markdown).is_empty();
-        }
-        if self.error.is_some() {
-            player.emit(Navigation::OpenView(ViewId::Lesson));
-        }
-    }
-
-    /// Stores one translation of the user's draft lesson; `code` is its language code. Also opens the translation if it
-    /// is in the UI language, or if no other translation has been stored yet.
-    pub(super) fn add_draft_translation(
-        &mut self,
-        code: String,
-        file: Result<String, String>,
-        player: &mut Player,
-    ) {
-        let is_preferred = code == language().code() || self.draft_translations.is_empty();
-        if let Ok(text) = &file {
-            self.draft_translations.insert(code, text.clone());
-        }
-        if is_preferred || file.is_err() {
-            self.open_file(file, player);
         }
     }
 
@@ -112,12 +79,15 @@ impl State {
                 self.loading_name = Some(name);
                 player.emit(Effect::fetch(fallback, Message::Loaded));
             }
-            Err(why) => self.error = Some(tr!("lesson.missing", address = from, why = why)),
+            Err(why) => {
+                (self.error, self.start) =
+                    (Some(tr!("lesson.missing", address = from, why = why)), None)
+            }
         }
     }
 
     /// Parses and opens a lesson, or stores the error for display. `from` is the file name used in error messages.
-    fn parse_and_open(
+    pub(super) fn parse_and_open(
         &mut self,
         name: String,
         locator: String,
@@ -131,9 +101,10 @@ impl State {
             Ok(lesson) => self.open_parsed(name, locator, text, lesson, player).err(),
             Err(errors) => Some(errors.render(from)),
         };
+        self.start = None;
     }
 
-    /// Opens a parsed lesson at the step where the student left it, or at the first step.
+    /// Opens a parsed lesson at the requested step, or else at the furthest that the student has reached.
     fn open_parsed(
         &mut self,
         name: String,
@@ -142,7 +113,10 @@ impl State {
         mut lesson: Lesson,
         player: &mut Player,
     ) -> Result<(), String> {
-        if let Some(open) = self.open_lesson.as_mut().filter(|open| open.name == name)
+        if let Some(open) = self
+            .open_lesson
+            .as_mut()
+            .filter(|open| open.name == name && self.start.is_none())
             && open.guide.switch_translation(lesson.clone())
         {
             let restarts = open.guide.load_extras(&text, &mut player.session);
@@ -159,11 +133,39 @@ impl State {
             }
             return Ok(());
         }
-        let step = self.progress.resume_step(&name);
+        let (start, store) = (
+            self.start.take().unwrap_or_default(),
+            player.saved_work.clone(),
+        );
+        let work = load_work(&name, &store);
+        // An edit or a translation with another script stays at the open step.
+        let edited = self.open_lesson.as_ref().filter(|it| {
+            it.name == name
+                || name == DRAFT_NAME && self.file_lesson_name.as_ref() == Some(&it.name)
+        });
+        let last_step = start
+            .last_place
+            .filter(|it| it.lesson == name)
+            .map(|it| it.step);
+        let requested = start
+            .step
+            .or(last_step)
+            .or(edited.map(|it| it.guide.screen_index()));
+        let step = requested
+            .unwrap_or(work.progress.resume_step())
+            .min(lesson.steps.len());
+        // Earlier releases didn't record a run's lesson and step.
+        let run = start.run.filter(|(_, run)| match &run.origin {
+            Some(origin) => origin.lesson == name && origin.step == step,
+            None => work.clear_count == 0,
+        });
+        let (saved_session, console) = run
+            .and_then(|(saved, run)| Some((saved.replay().ok()?, run.console)))
+            .unzip();
         let failed = |failure: Failure| failure.to_string();
         let (scripted, played) = play_with_edition_fallback(&mut lesson, &text).map_err(failed)?;
         let leader_intervals = view::leader_changes(&scripted);
-        let (mut session, mut guide) = match self.last_visit_session.take() {
+        let (mut session, mut guide) = match saved_session {
             Some(mut saved) => {
                 let guide = Guide::resume(lesson, step, &mut saved).map_err(failed)?;
                 (saved, guide)
@@ -178,14 +180,22 @@ impl State {
         player.status = None;
         guide.load_extras(&text, &mut session);
         let assignment = Assignment::new(guide.lesson().clone(), &text);
-        let mut homework = load_homework(&name, &assignment);
-        if let Some(before) = self.open_lesson.as_ref().filter(|_| homework.by.is_empty()) {
-            homework.by.clone_from(&before.student_work.by);
-        }
-        self.lesson_to_activate = Some(OpenLesson {
-            score: self.stored_score(&name, guide.lesson()),
+        let previous_name = self
+            .open_lesson
+            .as_ref()
+            .map(|it| it.student_work.by.clone());
+        let open = self.lesson_to_activate.insert(OpenLesson {
+            score: QuizScore::from_text("", guide.lesson()),
+            is_lms_graded: self.is_lms_graded,
             retry_steps: Vec::new(),
-            student_work: homework,
+            work: work.clone(),
+            is_persistent: store.is_persistent() && name != DRAFT_NAME,
+            has_unsaved_work: false,
+            student_work: Homework::default(),
+            suggested_name: previous_name.unwrap_or_default(),
+            graded_runs: Vec::new(),
+            arrival: Arrival::Link,
+            next_form: Default::default(),
             parts_by_step: parts_by_step(guide.lesson()),
             vocabulary: Vocabulary::by_step(&name, &text, guide.lesson().steps.len()),
             assignment,
@@ -201,7 +211,11 @@ impl State {
             rule_violation: None,
             wrong_decision_steps: BTreeSet::new(),
         });
+        open.show_work(work, &store);
         player.emit(Effect::ReplaceSession(Box::new(session), true));
+        if let Some(console) = console {
+            player.emit(Effect::RestoreConsole(console));
+        }
         Ok(())
     }
 
@@ -209,12 +223,8 @@ impl State {
     pub fn reload_for_language(&mut self, player: &mut Player) {
         match self.url_id().map(str::to_owned) {
             None => {}
-            Some(locator) if !locator.is_empty() => self.load(locator, player),
-            Some(_) => {
-                if let Some(text) = self.draft_translations.get(language().code()).cloned() {
-                    self.set_draft(text, player);
-                }
-            }
+            Some(_) if self.shows_draft() => self.show_draft_translation(player),
+            Some(locator) => self.load(locator, player),
         }
     }
 }

@@ -4,6 +4,7 @@
 //! playback to that position: it pauses, slows down before important events, and fast-forwards while nothing happens.
 
 mod decision;
+mod draft;
 mod editor;
 mod feedback;
 mod footer;
@@ -18,12 +19,12 @@ mod pacing;
 mod picker;
 mod playback;
 mod print;
-mod progress;
 mod puzzle;
 mod question;
 mod quiz_result;
 mod rewind;
 mod rich_text;
+mod saved_work;
 mod score;
 mod share;
 mod submission;
@@ -39,11 +40,11 @@ pub(crate) use glossary_terms::{view_key_terms, view_term_name};
 pub use host_script::run_statement;
 pub use key_table::view_key_table;
 pub use known_symbols::KnownSymbols;
+pub use load::LessonStart;
 pub use next_button::scroll_lesson_text;
 pub use picker::view_picker;
 pub(crate) use print::view_printed_terms;
 pub use print::{PrintedStep, printed_steps};
-pub use progress::{CourseProgress, PROGRESS_KEY, SCORES_KEY};
 pub use rewind::{view_rewind_label, view_rewind_notice};
 pub use rich_text::{parse_code_spans, view_with_code};
 pub use submission::FormMessage;
@@ -53,22 +54,22 @@ pub use timeline::{view_question_prompt, view_stopped_notice, view_timeline};
 use crate::cluster::Action;
 use crate::kv::{Request, Revision};
 use crate::lessons::{ForwardLabel, Guide, Homework, StepPhase, Text, UiPart};
-use crate::timeline::{OpenError, Position, RecordedAction, Saved, Session};
+use crate::timeline::{Position, RecordedAction};
 use crate::ui::browser::ListedLesson;
 use crate::ui::player::{Chunk, Highlights, Player, RefreshFrequency, Tool};
 use crate::ui::scheduler::Shared;
-use crate::ui::storage::EntryList;
+use crate::ui::storage::{Draft, DraftMessage};
 use crate::view::lesson::{
-    self as view, LeaderChange, LessonPage, LessonTimeline, QuizScore, RuleImpact, StudentRun,
-    TaskNeeds, Vocabulary,
+    self as view, LeaderChange, LessonPage, LessonTimeline, LessonWork, QuizScore, RuleImpact,
+    StudentRun, TaskNeeds, Vocabulary,
 };
 use crate::view::submissions::Assignment;
 use crate::words::glossary::Term;
 use pacing::Pacer;
 use puzzle::PuzzleStatus;
 use rewind::LeftRun;
+use saved_work::Arrival;
 use std::collections::{BTreeMap, BTreeSet};
-use std::rc::Rc;
 use submission::SubmissionForm;
 use yew::prelude::*;
 
@@ -110,7 +111,8 @@ pub enum Message {
     ToggleStepScript,
     /// Replaces the text of the user's draft lesson.
     SetDraft(String),
-    /// Delivers the contents of a file to open as the user's draft lesson, or a read error.
+    Draft(DraftMessage),
+    /// Delivers the contents of a lesson file or a script, or a read error. The user's draft stays.
     FileLoaded(Result<String, String>),
     /// Discards the draft's translations, before a lesson with one file per language is loaded.
     ClearTranslations,
@@ -145,8 +147,21 @@ struct OpenLesson {
     vocabulary: Vec<Vocabulary>,
     /// The tasks and explanations that the lesson asks the student to submit.
     assignment: Assignment,
-    /// The student's work on `assignment` so far.
+    /// The student's saved work, as it was last read.
+    work: LessonWork,
+    /// Whether `work` outlives the page if it fits in storage.
+    is_persistent: bool,
+    /// Whether some work isn't in local storage, because that is full or blocked.
+    has_unsaved_work: bool,
+    /// The part of `work` that the student hands in.
     student_work: Homework,
+    /// The name from the previous lesson, until the student edits it.
+    suggested_name: String,
+    /// The step and the code of each run that has been replayed, and whether it solves that step's task.
+    graded_runs: Vec<(usize, String, bool)>,
+    arrival: Arrival,
+    /// The submission dialog of the next screen. It is open if the lesson restarts below it.
+    next_form: SubmissionForm,
     /// The last seen [`Guide::session_generation`]. A change means that the lesson has replaced the simulation run.
     run_generation: u64,
     /// The consequences of a Raft rule that the student chose to break. `None` until their playback has ended.
@@ -154,6 +169,8 @@ struct OpenLesson {
     /// The indexes of the steps in which the student's decision broke a Raft rule.
     wrong_decision_steps: BTreeSet<usize>,
     score: QuizScore,
+    /// Whether a learning management system keeps the answers, instead of `work`.
+    is_lms_graded: bool,
     /// The steps that *Try again* has yet to repeat, starting with the current one. Empty at other times.
     retry_steps: Vec<usize>,
 }
@@ -161,9 +178,6 @@ struct OpenLesson {
 #[derive(Default)]
 pub struct State {
     pub course: Shared<Vec<ListedLesson>>,
-    pub progress: CourseProgress,
-    /// The stored [`QuizScore`] of each lesson.
-    pub scores: EntryList,
     pub known_symbols: KnownSymbols,
     /// Whether a learning management system (LMS) grades the student's answers.
     pub is_lms_graded: bool,
@@ -172,8 +186,8 @@ pub struct State {
     /// The lesson name and step index at the last check for diagram symbols to explain. Limits the check to once a
     /// step.
     legend_checked_for: Option<(String, usize)>,
-    /// The simulation run that the browser saved during the previous visit.
-    last_visit_session: Option<Session>,
+    /// The place at which the next lesson opens.
+    pub start: Option<LessonStart>,
     open_lesson: Option<OpenLesson>,
     /// A newly loaded lesson. It moves to `open_lesson` once the app has switched to the lesson's simulation run.
     lesson_to_activate: Option<OpenLesson>,
@@ -183,8 +197,10 @@ pub struct State {
     needs_lint: bool,
     lint_output: String,
     shows_step_script: bool,
-    /// The source of the lesson that the user is writing, if any.
-    pub draft: Option<Rc<str>>,
+    /// The source of the lesson that the user is writing, or of the file that they have opened.
+    pub draft: Draft,
+    /// The name under which that file is open, if it opened outside the editor.
+    file_lesson_name: Option<String>,
     /// Whether the draft's editor is shown instead of its preview.
     pub is_editing: bool,
     /// The draft's source by language code. Empty unless the draft was loaded from one file per language.
@@ -215,6 +231,7 @@ impl Tool for State {
             Message::Loaded(from, text) => self.handle_loaded(&from, text, player),
             Message::ToggleStepScript => self.shows_step_script = !self.shows_step_script,
             Message::SetDraft(text) => self.set_draft(text, player),
+            Message::Draft(message) => self.update_draft(message, player),
             Message::FileLoaded(file) => {
                 self.draft_translations.clear();
                 self.open_file(file, player);
@@ -232,6 +249,8 @@ impl Tool for State {
             Message::Hint => self.give_hint(player),
             _ => self.handle_navigation(&message, player),
         }
+        // A page that was in the browser's history cache has missed the event.
+        self.restart_if_cleared(player);
     }
 
     fn refresh(&mut self, player: &Player) {
@@ -289,13 +308,12 @@ impl Tool for State {
     fn reset(&mut self) {
         *self = State {
             course: self.course.clone(),
-            progress: std::mem::take(&mut self.progress),
-            scores: std::mem::take(&mut self.scores),
             known_symbols: std::mem::take(&mut self.known_symbols),
             is_lms_graded: self.is_lms_graded,
             needs_lint: self.needs_lint,
             open_lesson: self.lesson_to_activate.take(),
-            draft: self.draft.take(),
+            draft: std::mem::take(&mut self.draft),
+            file_lesson_name: self.file_lesson_name.take(),
             is_editing: self.is_editing,
             draft_translations: std::mem::take(&mut self.draft_translations),
             shows_step_script: self.shows_step_script,
@@ -322,12 +340,6 @@ impl State {
     /// Returns whether a lesson is open, is loading, or failed to load.
     pub fn is_active(&self) -> bool {
         self.open_lesson.is_some() || self.loading_name.is_some() || self.error.is_some()
-    }
-
-    /// Stores the simulation run saved during the user's previous visit. The next lesson to open continues that run,
-    /// provided that the run came from the same lesson.
-    pub fn set_saved_run(&mut self, saved: Result<Saved, OpenError>) {
-        self.last_visit_session = saved.ok().and_then(|saved| saved.replay().ok());
     }
 
     /// Returns whether a lesson is loading and none is open yet, in which case the current run is only a placeholder.
@@ -524,6 +536,9 @@ impl State {
             Message::GoToStep(step) => {
                 open.retry_steps.clear();
                 guide.open_step(*step, session);
+                if open.arrival == Arrival::InOrder && guide.phase() != StepPhase::Finished {
+                    open.arrival = Arrival::Jump;
+                }
             }
             Message::Retry(steps) => {
                 open.retry_steps.clone_from(steps);

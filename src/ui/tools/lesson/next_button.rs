@@ -122,7 +122,14 @@ impl Component for NextButton {
         } else {
             (&props.label[..], "M3 8h10M9 4l4 4-4 4")
         };
-        let onclick = ctx.link().callback(|_| ButtonMessage::Pressed);
+        // The first click of a double click has opened this question, task or summary.
+        let needs_own_click = matches!(
+            props.phase,
+            StepPhase::Asking | StepPhase::Doing | StepPhase::Finished
+        );
+        let onclick = ctx.link().batch_callback(move |event: MouseEvent| {
+            (event.detail() < 2 || !needs_own_click).then_some(ButtonMessage::Pressed)
+        });
         html! {
             <button type="button" class={classes!("btn", "big", "forward", props.is_primary.then_some("primary"))} id="lesson-next"
                 data-press="next" data-plays={props.phase.is_playing().to_string()} {onclick}>

@@ -1,7 +1,6 @@
 //! Pauses and resumes the simulation as the student moves through a lesson, and updates the screen reader announcement.
 
 use super::quiz_result::score_text;
-use super::submission::SubmissionForm;
 use super::{CERTAINTY_UI_PARTS, OpenLesson, State, client_requests, decision, rich_text};
 use crate::kv::Request;
 use crate::lessons::{Guide, GuideEvent, StepPhase};
@@ -145,7 +144,7 @@ impl State {
         // A glossary term that is removed from the DOM gets no event that would close its tooltip.
         close_glossary_tooltip();
         self.pacer.reset_hint_timer();
-        self.submission_form = SubmissionForm::default();
+        self.submission_form = std::mem::take(&mut open.next_form);
         let is_deciding = guide.phase() == StepPhase::Asking && guide.decision().is_some();
         if is_deciding {
             // The workbench would reveal more than the deciding member knows.
@@ -169,17 +168,16 @@ impl State {
         if let StepPhase::Reading | StepPhase::Asking | StepPhase::Doing = guide.phase() {
             self.step_start_revision = view::newest_revision(player.session.world());
         }
-        match guide.phase() {
-            StepPhase::Finished => self.progress.mark_finished(&open.name),
-            _ => self.progress.record_step(&open.name, guide.step_index()),
-        }
         if guide.phase() == StepPhase::Doing {
             let (key, value) = initial_key_value(&guide.played_step().actions, &player.session);
             player.emit(Effect::PrefillWriteForm(key, value));
             player.reset_endpoint();
         }
         self.pacer.update_speed(guide, player);
-        self.update_score();
+        let is_right = self.is_answer_correct();
+        if let Some(open) = &mut self.open_lesson {
+            open.save_step(is_right, player);
+        }
         self.update_announcement(player);
     }
 

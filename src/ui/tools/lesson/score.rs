@@ -1,45 +1,9 @@
-//! Records the student's quiz answers, and repeats the missed questions for *Try again*.
+//! Takes over the quiz answers that an LMS has, and repeats the missed questions for *Try again*.
 
-use super::editor::DRAFT_NAME;
 use super::{OpenLesson, State};
-use crate::lessons::{Lesson, StepPhase};
 use crate::timeline::Session;
-use crate::view::lesson::QuizScore;
 
 impl State {
-    /// Returns the stored score of a lesson, or a blank one.
-    pub(super) fn stored_score(&self, name: &str, lesson: &Lesson) -> QuizScore {
-        let stored = self.storage_name(name).and_then(|it| self.scores.get(&it));
-        QuizScore::from_text(stored.unwrap_or_default(), lesson)
-    }
-
-    /// Returns the name of a lesson's entry in `scores`, or `None` if its score isn't stored. A draft changes with every
-    /// keystroke, and an LMS has its own record of the student, who may share this browser with others.
-    fn storage_name(&self, name: &str) -> Option<String> {
-        (name != DRAFT_NAME && !self.is_lms_graded).then(|| name.replace(' ', "%20"))
-    }
-
-    /// Updates the score with the chosen answer or the end of the lesson, and stores it.
-    pub(super) fn update_score(&mut self) {
-        let is_right = self.is_answer_correct();
-        let Some(OpenLesson {
-            name, guide, score, ..
-        }) = &mut self.open_lesson
-        else {
-            return;
-        };
-        if let Some(is_right) = is_right {
-            score.record(guide.step_index(), is_right);
-        }
-        if guide.phase() == StepPhase::Finished {
-            score.finish();
-        }
-        let (name, text, is_blank) = (name.clone(), score.to_string(), score.is_blank());
-        if let Some(name) = self.storage_name(&name).filter(|_| !is_blank) {
-            self.scores.set(&name, &text);
-        }
-    }
-
     /// Records the first answers that an LMS has from earlier visits. `2:1 3:0` is a right answer in step 2, and a
     /// wrong one in step 3.
     pub(super) fn restore_graded_answers(&mut self, answers: &str) {

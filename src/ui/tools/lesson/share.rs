@@ -1,6 +1,5 @@
 //! Provides the open lesson to the panels that share, embed or export it.
 
-use super::editor::DRAFT_NAME;
 use super::{OpenLesson, State};
 use crate::lessons::SharedLesson;
 use crate::view::embed::ShareableLesson;
@@ -9,7 +8,7 @@ use crate::words::tr;
 impl State {
     pub fn shareable_lesson(&self) -> Option<ShareableLesson> {
         let open = self.open_lesson.as_ref();
-        let is_draft = open.map_or(self.is_editing, |open| open.name == DRAFT_NAME);
+        let is_draft = self.is_editing || self.shows_draft();
         if is_draft && self.error.is_some() {
             // The draft has errors, so the open lesson is an outdated version of it.
             return Some(ShareableLesson {
@@ -42,10 +41,10 @@ impl State {
     }
 
     /// Returns the user's draft lesson with all its translations.
-    fn draft_with_translations(&self) -> SharedLesson {
+    pub(super) fn draft_with_translations(&self) -> SharedLesson {
         let texts = self.draft_translations.iter();
         match self.draft_translations.len() {
-            0 => SharedLesson::new(self.draft.as_deref().unwrap_or_default()),
+            0 => SharedLesson::new(self.draft_text()),
             _ => SharedLesson::from_translations(texts.map(|(code, text)| (&code[..], &text[..]))),
         }
     }

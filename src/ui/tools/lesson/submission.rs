@@ -1,19 +1,18 @@
-//! Homework submission: packs the student's solved runs and written explanations into one link. The homework is saved
-//! in local storage, so it survives a page reload.
+//! Homework submission: packs the student's solved runs and written explanations into one link.
 
-use super::editor::DRAFT_NAME;
 use super::rich_text::view_unhighlighted;
 use super::{Message, OpenLesson, State};
-use crate::lessons::{Homework, MAX_EXPLANATION_CHARS, StepPhase, Text};
-use crate::timeline::Saved;
-use crate::ui::browser::{base_url, load_local};
+use crate::lessons::{MAX_EXPLANATION_CHARS, StepPhase, Text};
+use crate::ui::browser::base_url;
 use crate::ui::components::{
     AutoCopyField, Dialog, button, close_button, copy_status_text, on_click, on_input,
+    view_storage_warning,
 };
 use crate::ui::player::{Effect, Player, dispatcher};
 use crate::ui::router::{Location, RouteId};
 use crate::view::Wording;
-use crate::view::submissions::{Assignment, Column};
+use crate::view::lesson::LessonWork;
+use crate::view::submissions::Column;
 use crate::words::{key, tr};
 use yew::prelude::*;
 
@@ -28,7 +27,7 @@ pub enum FormMessage {
     CopyLink,
     /// Reports whether copying the link to the clipboard succeeded.
     Copied(bool),
-    /// Clears the homework for the next student at this computer, or restores it if it was just cleared.
+    /// Clears the lesson's work for the next student at this computer, or restores it if it was just cleared.
     ClearOrRestore,
 }
 
@@ -40,49 +39,21 @@ pub struct SubmissionForm {
     pub link: Option<Result<String, String>>,
     /// Whether copying the link to the clipboard succeeded, once that is known.
     copy_succeeded: Option<bool>,
-    /// The most recently cleared homework, kept so that it can be restored.
-    cleared_homework: Option<Homework>,
+    /// The work that has just been cleared, and the screen that was open, kept so that both can be restored.
+    cleared_work: Option<(LessonWork, usize)>,
 }
 
-/// Returns the local storage key for a lesson's homework.
-fn storage_key(name: &str) -> String {
-    format!("quorum.proof.{name}")
-}
-
-/// Loads a lesson's homework from local storage. Drops saved solutions that fail grading, as after a lesson update.
-pub(super) fn load_homework(name: &str, assignment: &Assignment) -> Homework {
-    let stored = load_local(&storage_key(name)).and_then(|text| Homework::from_link(&text).ok());
-    let mut homework = stored.unwrap_or_default();
-    let saved = homework.clone();
-    homework.runs.retain(|step, _| {
-        let submission = saved.step_submission(*step);
-        submission.is_ok_and(|submission| submission.passes_grading(&assignment.lesson))
-    });
-    name.clone_into(&mut homework.lesson);
-    homework
+impl SubmissionForm {
+    pub(super) fn opened(cleared_work: Option<(LessonWork, usize)>) -> SubmissionForm {
+        SubmissionForm {
+            is_open: true,
+            cleared_work,
+            ..SubmissionForm::default()
+        }
+    }
 }
 
 impl OpenLesson {
-    /// Adds the simulation run in which the student just solved the task, if any, to the saved homework.
-    pub(super) fn save_completed_run(&mut self, player: &mut Player) {
-        if let Some(done) = self.guide.solved_run() {
-            let code = Saved::from(done.clone()).to_base64url();
-            self.student_work.runs.insert(self.guide.step_index(), code);
-            self.save_homework(player);
-        }
-    }
-
-    /// Saves the homework to local storage, except for a draft lesson, which changes with every keystroke.
-    fn save_homework(&self, player: &mut Player) {
-        if self.name != DRAFT_NAME {
-            let key = storage_key(&self.name);
-            player.emit(Effect::SaveLocal(
-                key,
-                self.student_work.to_link_unchecked(),
-            ));
-        }
-    }
-
     fn missing_homework_parts(&self) -> Vec<String> {
         let is_done = |step: usize| self.student_work.runs.contains_key(&step);
         self.assignment.missing_parts(&self.student_work, is_done)
@@ -102,14 +73,33 @@ impl OpenLesson {
 
 impl State {
     pub(super) fn handle_form_message(&mut self, message: FormMessage, player: &mut Player) {
-        let wants_link = message == FormMessage::CopyLink;
-        let link = wants_link.then(|| self.build_submission_link()).flatten();
         let (Some(open), form) = (&mut self.open_lesson, &mut self.submission_form) else {
             return;
         };
+        let store = player.saved_work.clone();
+        if let FormMessage::Copied(copied) = message {
+            return form.copy_succeeded = Some(copied);
+        }
+        // Any earlier link is out of date.
+        (form.link, form.copy_succeeded) = (None, None);
         match message {
-            FormMessage::Copied(copied) => return form.copy_succeeded = Some(copied),
-            FormMessage::CopyLink => {}
+            FormMessage::Copied(_) => {}
+            FormMessage::CopyLink => {
+                // This saves a suggested name, and reads what other tabs have added.
+                let name = open.student_work.by.clone();
+                let is_suggested =
+                    name == std::mem::take(&mut open.suggested_name) && !name.is_empty();
+                open.save(&store, &|change, time| {
+                    if is_suggested {
+                        change.set_student(name.clone(), time)
+                    }
+                });
+                if open.student_work.by.trim().is_empty() {
+                    form.link = Some(Err(tr!("proofs.needs-name").to_owned()));
+                    return player.emit(Effect::Focus("#proof-by"));
+                }
+                self.submission_form.link = self.build_submission_link();
+            }
             FormMessage::SetOpen(is_open) => {
                 form.is_open = is_open;
                 player.emit(Effect::Focus(if is_open {
@@ -118,24 +108,23 @@ impl State {
                     "#my-proof, #lesson-next"
                 }));
             }
-            FormMessage::SetName(name) => open.student_work.by = name,
-            FormMessage::SetExplanation(step, text) => {
-                _ = open.student_work.explanations.insert(step, text)
+            FormMessage::SetName(name) => {
+                open.suggested_name.clear();
+                open.save(&store, &|change, time| {
+                    change.set_student(name.clone(), time)
+                });
             }
+            FormMessage::SetExplanation(step, text) => open.save(&store, &|change, time| {
+                change.set_explanation(step, text.clone(), time)
+            }),
             FormMessage::ClearOrRestore => {
-                let empty = Homework {
-                    lesson: open.name.clone(),
-                    ..Homework::default()
-                };
-                let cleared = form.cleared_homework.take();
-                let restored = cleared.filter(|_| open.student_work.is_empty());
-                let before = std::mem::replace(&mut open.student_work, restored.unwrap_or(empty));
-                form.cleared_homework = Some(before).filter(|before| !before.is_empty());
+                match form.cleared_work.take().filter(|_| open.work.is_blank()) {
+                    Some(cleared) => self.restore_work(cleared, player),
+                    None => self.clear_work(player),
+                }
+                player.emit(Effect::Focus("#proof-title"));
             }
         }
-        // Any earlier link is out of date.
-        (form.link, form.copy_succeeded) = (link, None);
-        open.save_homework(player);
     }
 
     /// Builds the link that the student hands in as homework, or returns `None` if no lesson is open. The link opens
@@ -148,7 +137,9 @@ impl State {
         if let Some(handout) = self.unhosted_lesson_source(open) {
             (homework.lesson, text) = (handout.name(), handout.to_link().replace('#', "&"));
         }
-        let link = homework.to_link().map_err(|error| error.wording());
+        let link = homework
+            .to_link_with_time(open.work.latest_time() / 1_000)
+            .map_err(|error| error.wording());
         Some(link.map(|link| {
             Location::new(RouteId::Submissions)
                 .with_fragment(link + &text)
@@ -193,22 +184,32 @@ fn view_explanation_field(id: &str, asked: Option<(usize, &Text)>, open: &OpenLe
 }
 
 /// Renders the homework progress, the button that opens the submission dialog, and the dialog. The button appears once
-/// there is something to submit, or at the end of a lesson that asks for an explanation.
+/// there is something to submit, or at the end of an assigned lesson or one that asks for an explanation.
 ///
 /// A lesson that is opened within the course is rarely homework, so it has only a small link, at its end.
 pub fn view_submission(open: &OpenLesson, state: &State) -> Html {
     let show = |is_open: bool| Message::Submission(FormMessage::SetOpen(is_open));
     let is_over = open.guide.phase() == StepPhase::Finished;
     let is_assigned = state.index_in_course().is_none();
+    let unsolved_puzzle = open.unsolved_puzzle().filter(|_| is_over);
     let is_prominent = is_over && is_assigned;
     let (wrapper, class) = if is_prominent {
         ("lesson-hint my-proof", "btn")
     } else {
         ("my-proof", "quiet")
     };
-    let has_work = !open.student_work.is_empty() || is_over && requires_explanation(open);
+    let has_work = !open.student_work.is_empty()
+        || is_over && requires_explanation(open)
+        || is_prominent && !open.assignment.columns.is_empty();
+    // A reader of an embedded lesson doesn't expect their place to be saved.
+    let may_lose_work =
+        open.has_unsaved_work && (!open.student_work.is_empty() || is_over && !is_assigned);
     html! {
         <>
+            if let Some(step) = unsolved_puzzle {
+                <p class="lesson-hint">{tr!("proofs.unsolved-puzzle")}{" "}{button("btn", tr!("proofs.go-there"), Message::GoToStep(step))}</p>
+            }
+            {view_storage_warning(may_lose_work)}
             if has_work && (is_over || is_assigned) {
                 <div class={wrapper}>
                     <p class={(!is_prominent).then_some("small")}>
@@ -246,11 +247,12 @@ fn view_form(open: &OpenLesson, form: &SubmissionForm) -> Html {
         }
     };
     let missing = open.missing_homework_parts();
-    let stored = match load_local(&storage_key(&open.name)) {
-        Some(_) => key!("proofs.stored"),
-        None => key!("proofs.not-stored"),
+    let stored = if open.is_persistent && !open.has_unsaved_work {
+        key!("proofs.stored")
+    } else {
+        key!("proofs.not-stored")
     };
-    let clear_label = match (open.student_work.is_empty(), &form.cleared_homework) {
+    let clear_label = match (open.work.is_blank(), &form.cleared_work) {
         (false, _) => Some(tr!("proofs.forget")),
         (true, cleared) => cleared.as_ref().map(|_| tr!("proofs.bring-back")),
     };
@@ -271,7 +273,7 @@ fn view_form(open: &OpenLesson, form: &SubmissionForm) -> Html {
             </p>
             {link}
             if let Some(clear_label) = clear_label {
-                <p class="small">{tr(stored)}{" "}{button("quiet", clear_label, Message::Submission(FormMessage::ClearOrRestore))}</p>
+                <p class="small">if !open.work.is_blank() { {tr(stored)}{" "} }{button("quiet", clear_label, Message::Submission(FormMessage::ClearOrRestore))}</p>
             }
         </>
     }

@@ -1,7 +1,7 @@
 //! Renders a lesson's text: the step's prose, quiz question, goals and hints, and the summary screen at the end.
 
 use super::decision::view_outcome;
-use super::editor::{DRAFT_NAME, view_editor};
+use super::editor::view_editor;
 use super::feedback::Feedback;
 use super::glossary_terms::view_key_terms;
 use super::next_parts::view_next_parts;
@@ -69,7 +69,7 @@ fn view_step(page: &LessonPage, open: &OpenLesson, state: &State, tools: Html) -
                     // An LMS can't grade work done in another window.
                     <a class="quiet full" target="_blank" href={full}>{tr!("embed.full")}</a>
                 }
-                if open.name == DRAFT_NAME { {button("quiet", tr!("lesson.write"), Message::ToggleEditor)} }
+                if state.shows_draft() { {button("quiet", tr!("lesson.write"), Message::ToggleEditor)} }
                 if !is_deciding {
                     <button type="button" class="quiet" aria-expanded={state.shows_step_script.to_string()}
                         onclick={on_click(Message::ToggleStepScript)}>{name}</button>

@@ -3,11 +3,12 @@
 //! Each image goes into the browser's part of the zip before the next block starts, so the app holds one at a time.
 
 use crate::lessons::ZipWriter;
-use crate::ui::browser::{PendingDownload, unix_time_us};
+use crate::ui::browser::{PendingDownload, read_bytes, unix_time_us};
 use crate::view::notes::{BlockImage, DrawnImage, ImageFormat, NotesFile};
 use crate::view::scenarios::BlockReview;
 use crate::words::tr;
 use std::rc::Rc;
+use web_sys::File;
 use yew::prelude::*;
 
 /// Renders the component that draws a script, and reports its progress from 0 to 1 and then its image.
@@ -17,6 +18,7 @@ pub type BlockDrawerView =
 #[derive(Properties)]
 pub struct DownloadProps {
     pub file: Rc<NotesFile>,
+    pub source: Option<File>,
     /// The reviews of all blocks, once they have been played.
     pub reviews: Option<Rc<Vec<BlockReview>>>,
     pub draw: BlockDrawerView,
@@ -33,6 +35,11 @@ pub enum DownloadMessage {
     StartOrCancel,
     Progress(f64),
     Drawn(Result<DrawnImage, String>),
+    /// Reports whether the file on disk is still the one that was opened. `is_final` is whether all images were drawn before.
+    Compared {
+        is_unchanged: bool,
+        is_final: bool,
+    },
 }
 
 struct Export {
@@ -83,9 +90,25 @@ impl Component for Download {
             (DownloadMessage::StartOrCancel, Some(_)) => {
                 self.end(tr!("notes.export.cancelled").to_owned())
             }
-            (DownloadMessage::StartOrCancel, None) => self.start(props),
+            (DownloadMessage::StartOrCancel, None) => self.start(ctx),
+            (
+                DownloadMessage::Compared {
+                    is_unchanged: false,
+                    ..
+                },
+                Some(_),
+            ) => {
+                self.end(String::new());
+                self.notices
+                    .push(tr!("notes.export.changed", file = props.file.name));
+            }
+            (DownloadMessage::Compared { is_final, .. }, Some(_)) => {
+                if let Some(export) = self.export.take_if(|it| is_final && it.is_drawn()) {
+                    self.status = export.save(&props.file);
+                }
+            }
             (DownloadMessage::Progress(share), Some(export)) => export.progress = share,
-            (DownloadMessage::Drawn(result), Some(_)) => self.add(result, &props.file),
+            (DownloadMessage::Drawn(result), Some(_)) => self.add(result, ctx),
             (_, None) => return false,
         }
         true
@@ -111,7 +134,7 @@ impl Component for Download {
                 <div role="status">
                     <p>
                         if let Some(export) = &self.export {
-                            {tr!("notes.export.progress", n = export.images.len() + 1, all = export.paths.len())}
+                            {tr!("notes.export.progress", n = export.paths.len().min(export.images.len() + 1), all = export.paths.len())}
                         } else if self.status.is_empty() {
                             <span class="dim">{tr!("notes.export.about")}</span>
                         } else {
@@ -121,7 +144,7 @@ impl Component for Download {
                     {for self.notices.iter().map(|it| html! { <p class="notes-warning">{it}</p> })}
                 </div>
                 // An `if` keeps its place among the children, so Yew keeps the elements above it.
-                if let Some(export) = &self.export { {self.view_running(ctx, export)} }
+                if let Some(export) = self.export.as_ref().filter(|it| !it.is_drawn()) { {self.view_running(ctx, export)} }
             </div>
         }
     }
@@ -133,7 +156,8 @@ impl Download {
         (self.export, self.status, self.notices) = (None, status, Vec::new());
     }
 
-    fn start(&mut self, props: &DownloadProps) {
+    fn start(&mut self, ctx: &Context<Self>) {
+        let props = ctx.props();
         let Some(reviews) = &props.reviews else {
             return;
         };
@@ -145,15 +169,16 @@ impl Download {
             images: Vec::new(),
             progress: 0.0,
         });
-        self.move_on(&props.file);
+        compare_with_disk(ctx, false);
+        self.move_on(ctx);
     }
 
     /// Adds the image of the block that was being drawn.
-    fn add(&mut self, result: Result<DrawnImage, String>, file: &NotesFile) {
-        let Some(export) = &mut self.export else {
+    fn add(&mut self, result: Result<DrawnImage, String>, ctx: &Context<Self>) {
+        let Some(export) = self.export.as_mut().filter(|it| !it.is_drawn()) else {
             return;
         };
-        let index = export.images.len();
+        let (file, index) = (&ctx.props().file, export.images.len());
         let path = export.paths[index].as_deref().unwrap_or_default();
         let added = result.and_then(|drawn| {
             let image = BlockImage::new(path, drawn.format, drawn.alt);
@@ -162,16 +187,23 @@ impl Download {
             Ok((Some(image), drawn.notice))
         });
         let (image, notice) = added.unwrap_or_else(|error| (None, Some(error)));
+        let keeps_alt = image
+            .as_ref()
+            .is_some_and(|it| file.keeps_outdated_alt(index, it));
         export.images.push(image);
         export.progress = 0.0;
-        let notice = notice.map(|it| about_block(file, index, &it));
-        self.notices.extend(notice);
-        self.move_on(file);
+        let notices = notice
+            .as_deref()
+            .into_iter()
+            .chain(keeps_alt.then(|| tr!("notes.export.kept-alt")));
+        self.notices
+            .extend(notices.map(|it| about_block(file, index, it)));
+        self.move_on(ctx);
     }
 
-    /// Skips the blocks that have errors, and saves the zip after the last block.
-    fn move_on(&mut self, file: &NotesFile) {
-        let Some(mut export) = self.export.take() else {
+    /// Skips the blocks that have errors, and checks the file on disk again after the last block.
+    fn move_on(&mut self, ctx: &Context<Self>) {
+        let (Some(export), file) = (&mut self.export, &ctx.props().file) else {
             return;
         };
         while export.paths.get(export.images.len()) == Some(&None) {
@@ -179,10 +211,8 @@ impl Download {
             self.notices.push(notice);
             export.images.push(None);
         }
-        if export.images.len() < export.paths.len() {
-            self.export = Some(export);
-        } else {
-            self.status = export.save(file);
+        if export.is_drawn() {
+            compare_with_disk(ctx, true);
         }
     }
 
@@ -217,7 +247,29 @@ impl Download {
     }
 }
 
+/// Reads the file again, and sends [`DownloadMessage::Compared`]. Unpacking an outdated copy would undo the author's edits.
+fn compare_with_disk(ctx: &Context<Download>, is_final: bool) {
+    let (file, source) = (ctx.props().file.clone(), ctx.props().source.clone());
+    ctx.link().send_future(async move {
+        // Most browsers refuse to read a file that has changed since it was chosen.
+        let is_unchanged = match source {
+            Some(source) => read_bytes(&source)
+                .await
+                .is_some_and(|bytes| file.has_content(&bytes)),
+            None => true,
+        };
+        DownloadMessage::Compared {
+            is_unchanged,
+            is_final,
+        }
+    });
+}
+
 impl Export {
+    fn is_drawn(&self) -> bool {
+        self.images.len() == self.paths.len()
+    }
+
     /// Downloads the zip, unless it has no images. Returns a sentence about the result.
     fn save(mut self, file: &NotesFile) -> String {
         let (count, name) = (self.images.iter().flatten().count(), file.zip_name());

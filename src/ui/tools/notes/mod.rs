@@ -13,7 +13,9 @@ mod preview;
 pub use page::view;
 
 use crate::ui::browser::{load_local, read_bytes};
+use crate::ui::components::focus_after_draft_message;
 use crate::ui::player::{Chunk, Effect, Player, Tool, dispatcher, script_slice};
+use crate::ui::storage::{Draft, DraftMessage, DraftStore, NOTES_EDITOR_PREFIX};
 use crate::view::notes::NotesFile;
 use crate::view::scenarios::{BlockReview, EXAMPLES, Reviewer};
 use crate::words::tr;
@@ -23,7 +25,7 @@ use std::rc::Rc;
 use web_sys::File;
 use yew::platform::spawn_local;
 
-/// The storage key of the chosen example. Its changed script is at this key, a dot and the example's id.
+/// The storage key of the chosen example.
 const STORAGE_KEY: &str = "quorum.notes";
 /// The pause in typing after which the result is updated, in milliseconds.
 const UPDATE_DELAY_MS: u32 = 400;
@@ -47,8 +49,7 @@ pub enum Message {
     /// Shows the example with this index, or the script of the URL after the last.
     Choose(usize),
     SetScript(String),
-    /// Discards the changes to the chosen example.
-    RestoreExample,
+    Draft(DraftMessage),
     /// Plays the script, and shows its result if it has no errors.
     UpdatePreview,
     /// Plays the next slice of a long script, or of a file's blocks.
@@ -61,8 +62,8 @@ pub enum Message {
     Copied(bool),
     /// Opens the first Markdown file among those that the user has dropped. Other files open as on any screen.
     FilesDropped(Vec<File>),
-    /// Delivers the name and the content of a Markdown file, or the reason why it wasn't read.
-    FileRead(Result<(String, Vec<u8>), String>),
+    /// Delivers the name and the content of a Markdown file, or the reason why it wasn't read, and the file on disk.
+    FileRead(Result<(String, Vec<u8>), String>, Option<File>),
     /// Shows the file's block with this index.
     ChooseBlock(usize),
     CloseFile,
@@ -72,8 +73,10 @@ pub enum Message {
 #[non_exhaustive]
 pub struct State {
     example: usize,
-    /// The user's version of each example, and then the script of the URL.
-    changed: [Option<String>; LINKED + 1],
+    /// The user's version of each example. The list is empty until the editor has opened.
+    drafts: Vec<Draft>,
+    /// The script of the URL.
+    linked: Option<String>,
     /// The Markdown file, whose blocks take the place of the examples.
     file: Option<OpenFile>,
     /// The reason why the last file was refused.
@@ -98,7 +101,7 @@ impl Tool for State {
 
     fn update(&mut self, message: Message, player: &mut Player) {
         match message {
-            Message::Open(linked) => self.open(linked),
+            Message::Open(linked) => self.open(linked, player),
             Message::Choose(index) => {
                 if let Some(example) = EXAMPLES.get(index) {
                     let id = example.id.to_owned();
@@ -107,10 +110,19 @@ impl Tool for State {
                 self.example = index;
                 self.show_other_script();
             }
-            Message::SetScript(text) => self.set_script(Some(text), player),
-            Message::RestoreExample => {
-                self.set_script(None, player);
-                player.emit(Effect::Focus("textarea"));
+            Message::SetScript(text) => {
+                match self.drafts.get_mut(self.example) {
+                    Some(draft) => draft.edit(&text, &draft_store(self.example, player)),
+                    None => self.linked = Some(text),
+                }
+                (self.needs_update, self.copied, self.reviewer) = (true, None, None);
+            }
+            Message::Draft(message) => {
+                if let Some(draft) = self.drafts.get_mut(self.example) {
+                    draft.update(message, &draft_store(self.example, player));
+                }
+                self.show_other_script();
+                player.emit(Effect::Focus(focus_after_draft_message(message)));
             }
             Message::UpdatePreview => self.update_preview(),
             Message::ContinueReview => self.continue_review(),
@@ -127,7 +139,7 @@ impl Tool for State {
                     None => player.emit(Effect::OpenFiles(files)),
                 }
             }
-            Message::FileRead(result) => self.open_file(result, player),
+            Message::FileRead(result, source) => self.open_file(result, source, player),
             Message::ChooseBlock(index) => {
                 if let Some(open) = &mut self.file {
                     open.chosen = index;
@@ -145,7 +157,10 @@ impl Tool for State {
     fn language_changed(&mut self) {
         let is_open = self.review != BlockReview::default() || self.reviewer.is_some();
         (self.needs_update, self.copied, self.file_error) = (is_open, None, None);
-        self.file = self.file.take().map(|it| OpenFile::new(it.file, it.chosen));
+        self.file = self
+            .file
+            .take()
+            .map(|it| OpenFile::new(it.file, it.source, it.chosen));
     }
 
     fn next_background_message(&self) -> Option<(Message, u32)> {
@@ -160,29 +175,42 @@ impl Tool for State {
 impl State {
     /// Returns the script that the URL must have, except while the user is typing: browsers limit the rate of changes.
     pub fn linked_script(&self) -> Option<&str> {
-        self.changed[LINKED]
-            .as_deref()
-            .filter(|_| !self.needs_update)
+        self.linked.as_deref().filter(|_| !self.needs_update)
     }
 
-    fn open(&mut self, linked: Option<String>) {
-        let load = |index| load_local(&script_key(index)?).filter(|it| !it.is_empty());
-        self.changed = std::array::from_fn(load);
+    /// Shows the drafts that other tabs have saved, and keeps this tab's.
+    pub fn sync_drafts(&mut self, player: &Player) {
+        for (example, draft) in self.drafts.iter_mut().enumerate() {
+            draft.sync(&draft_store(example, player));
+        }
+    }
+
+    fn open(&mut self, linked: Option<String>, player: &Player) {
+        self.drafts.resize_with(EXAMPLES.len(), Draft::default);
+        for (example, draft) in self.drafts.iter_mut().enumerate() {
+            draft.open(&draft_store(example, player));
+        }
         let chosen = load_local(STORAGE_KEY).unwrap_or_default();
         self.example = EXAMPLES.iter().position(|it| it.id == chosen).unwrap_or(0);
         if linked.is_some() {
-            (self.example, self.changed[LINKED], self.file) = (LINKED, linked, None);
+            (self.example, self.file) = (LINKED, None);
         }
+        self.linked = linked;
         self.show_other_script();
     }
 
-    fn open_file(&mut self, read: Result<(String, Vec<u8>), String>, player: &mut Player) {
+    fn open_file(
+        &mut self,
+        read: Result<(String, Vec<u8>), String>,
+        source: Option<File>,
+        player: &mut Player,
+    ) {
         match read.and_then(|(name, bytes)| NotesFile::new(&name, bytes)) {
             Ok(file) => {
                 // An author who has corrected a block wants to see it again.
                 let before = self.file.take().filter(|it| it.file.name == file.name);
                 let chosen = before.map_or(0, |it| it.chosen);
-                self.file = Some(OpenFile::new(Rc::new(file), chosen));
+                self.file = Some(OpenFile::new(Rc::new(file), source, chosen));
                 self.show_other_script();
                 player.emit(Effect::Focus(".notes-file h2"));
             }
@@ -198,22 +226,20 @@ impl State {
             return open.file.blocks[open.chosen].script.trim_end().to_owned();
         }
         let example = || EXAMPLES.get(self.example).map(|it| it.script());
-        let changed = self.changed[self.example].clone();
-        changed.or_else(example).unwrap_or_default()
+        let changed = self
+            .drafts
+            .get(self.example)
+            .map_or(self.linked.as_deref(), Draft::text);
+        changed
+            .map(str::to_owned)
+            .or_else(example)
+            .unwrap_or_default()
     }
 
     /// Returns the number of lines above the script in its file.
     fn line_offset(&self) -> usize {
         let open = self.file.as_ref();
         open.map_or(0, |it| it.file.blocks[it.chosen].line)
-    }
-
-    fn set_script(&mut self, text: Option<String>, player: &mut Player) {
-        if let Some(key) = script_key(self.example) {
-            player.emit(Effect::SaveLocal(key, text.clone().unwrap_or_default()));
-        }
-        (self.changed[self.example], self.needs_update, self.copied) = (text, true, None);
-        self.reviewer = None;
     }
 
     fn show_other_script(&mut self) {
@@ -245,8 +271,10 @@ impl State {
     }
 }
 
-fn script_key(example: usize) -> Option<String> {
-    Some(format!("{STORAGE_KEY}.{}", EXAMPLES.get(example)?.id))
+fn draft_store(example: usize, player: &Player) -> DraftStore<'_> {
+    player
+        .saved_work
+        .editor(&format!("{NOTES_EDITOR_PREFIX}{}", EXAMPLES[example].id))
 }
 
 /// Reads a file, unless it is too large, and dispatches [`Message::FileRead`].
@@ -259,6 +287,9 @@ fn read_file(file: &File) {
                 .ok_or(tr!("recording.unreadable").to_owned()),
             Err(reason) => Err(reason),
         };
-        dispatcher().emit(Message::FileRead(read.map(|bytes| (name, bytes))));
+        dispatcher().emit(Message::FileRead(
+            read.map(|bytes| (name, bytes)),
+            Some(file),
+        ));
     });
 }

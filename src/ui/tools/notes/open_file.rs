@@ -7,10 +7,13 @@ use crate::view::notes::NotesFile;
 use crate::view::scenarios::{BlockReview, Reviewer};
 use crate::words::tr;
 use std::rc::Rc;
+use web_sys::File;
 use yew::prelude::*;
 
 pub struct OpenFile {
     pub file: Rc<NotesFile>,
+    /// The file on disk, which the author may go on editing.
+    pub source: Option<File>,
     /// The reviews of the blocks that have been played, with the line numbers of the file.
     pub reviews: Rc<Vec<BlockReview>>,
     /// The next block, while it is being played.
@@ -20,10 +23,11 @@ pub struct OpenFile {
 }
 
 impl OpenFile {
-    pub fn new(file: Rc<NotesFile>, chosen: usize) -> OpenFile {
+    pub fn new(file: Rc<NotesFile>, source: Option<File>, chosen: usize) -> OpenFile {
         OpenFile {
             chosen: chosen.min(file.blocks.len() - 1),
             file,
+            source,
             reviews: Rc::default(),
             reviewer: None,
         }

@@ -8,6 +8,7 @@ use crate::timeline::MAX_LINK;
 use crate::ui::browser::{base_url, is_localhost_or_file, is_single_file};
 use crate::ui::components::{
     AutoCopyField, button, copy_status_text, file_button, segment_button, view_code_spans,
+    view_draft_bar,
 };
 use crate::ui::player::dispatcher;
 use crate::ui::router::{Location, Parameter};
@@ -43,8 +44,8 @@ pub fn view(
                 </div>
                 if state.file.is_some() {
                     <p class="dim">{tr!("notes.file.read-only")}</p>
-                } else if state.example < LINKED && state.changed[state.example].is_some() {
-                    {button("quiet", tr!("notes.restore"), Message::RestoreExample)}
+                } else if let Some(draft) = state.drafts.get(state.example) {
+                    {view_draft_bar(draft, tr!("notes.restore"), Message::Draft)}
                 }
             </div>
             <div class="notes-result">
@@ -65,7 +66,7 @@ fn view_file(open: &OpenFile, draw: BlockDrawerView) -> Html {
         <section class="notes-file">
             <div>
                 <div class="row">{open.view_summary()}{button("quiet", tr!("notes.file.close"), Message::CloseFile)}</div>
-                <Download file={open.file.clone()} {reviews} {draw} />
+                <Download file={open.file.clone()} source={open.source.clone()} {reviews} {draw} />
             </div>
             {open.view_list()}
         </section>
@@ -74,9 +75,7 @@ fn view_file(open: &OpenFile, draw: BlockDrawerView) -> Html {
 
 impl State {
     fn view_examples(&self) -> Html {
-        let linked = self.changed[LINKED]
-            .as_ref()
-            .map(|_| (LINKED, key!("notes.linked")));
+        let linked = self.linked.as_ref().map(|_| (LINKED, key!("notes.linked")));
         let names = linked
             .into_iter()
             .chain(EXAMPLES.iter().map(|it| it.name).enumerate());

@@ -1,6 +1,7 @@
 //! Tests of saving, restoring and sharing the playground's run.
 
 use super::*;
+use crate::ui::storage::StorageArea;
 use crate::ui::tools::experiments::Message as Experiments;
 
 fn restored(run: String, state: String) -> Page {
