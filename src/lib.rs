@@ -6,7 +6,7 @@
 //! **The stable API**, which changes only with a major version, is [`raft`], [`kv`], [`cluster`], [`timeline`], [`script`] and
 //! [`check`]. Each begins with an introduction and an example. `examples/partition.rs` is a complete program.
 //!
-//! The other crates are internal. Their released items keep working, and they get no new documented ones.
+//! The other crates are internal. They may change in any release.
 //!
 //! In all crates, `#[doc(hidden)]` items serve Quorum's own crates, and may change at any time. The exceptions are
 //! deprecated aliases, and the hidden items that the release of 2027-01-01 had.

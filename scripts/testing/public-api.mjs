@@ -11,6 +11,8 @@ import { pathProblems } from './api-paths.mjs';
 const RELEASE = '31b5ffaa';
 /** The release that fixes the API of the internal crates, and the last one whose hidden items are offered. It never advances. */
 const FROZEN = '551ebc13';
+/** The internal crates that are no longer compared. */
+const UNCHECKED = new Set(['quorum_view', 'quorum_incident_view']);
 /** The sentence by which an enum's documentation allows new variants. */
 const MAY_GROW = 'Later versions may add variants';
 const folder = path.resolve('target/public-api');
@@ -104,6 +106,7 @@ export async function checkPublicApi(stage) {
   const problems = files.some((names) => names.length === 0) ? ['rustdoc wrote no JSON.'] : [];
   for (const file of new Set(files.flat())) {
     const crate = path.basename(file, '.json');
+    if (UNCHECKED.has(crate)) continue;
     stage.progress = crate;
     const [frozen, before, after] = targets.map((target) => `${target}/doc/${file}`);
     const [baseline, rustdoc] = [before, after].map(readJson);

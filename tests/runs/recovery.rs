@@ -108,11 +108,7 @@ fn graceful_stop_is_not_called_a_crash() {
     );
     let notes: Vec<_> = frame(&session).members.iter().map(|it| it.note).collect();
     assert_eq!(notes, ["leader", "crashed", "stopped"]);
-    assert!(
-        session
-            .playhead_words()
-            .contains("marker: infra3 shut down")
-    );
+    assert!(<dyn Scene>::playhead_words(&session).contains("marker: infra3 shut down"));
     let [removal, _] =
         event_lists("start 3 members\ntime-out infra1\nwait 9s\nremove infra3 via infra1\nwait 2s");
     assert!(removal.contains("infra3 shut down"), "{removal}");

@@ -35,7 +35,7 @@ use quorum_timeline::{
     RemovalInterval, RunSummary, StatusInterval,
 };
 use quorum_view::Names;
-use quorum_view::timeline::{TimelineView, Window, lay_out, outage_texts};
+use quorum_view::timeline::Window;
 
 /// An incident read from etcd logs, together with the summary that the timeline and the sequence diagram draw.
 #[derive(Debug, Default)]
@@ -94,15 +94,6 @@ impl IncidentViewModel {
             from: SimTime(from.0.saturating_sub(span / 50)),
             span_us: span + span / 25,
         }
-    }
-
-    /// Lays out the timeline for `window`, `width` pixels wide.
-    pub fn timeline(&self, window: Window, width: u32) -> TimelineView {
-        let names = |outage: &Outage| outage_texts(outage, self.span().1);
-        let mut view = lay_out(&self.chronicle, window, width, self.span().1, &names);
-        view.axis = axis::tick_labels(self, window, width);
-        view.concluded = self.inferred_pixel_ranges(window, width);
-        view
     }
 
     /// Returns the pixel ranges of the timeline in which a member's state is inferred rather than read from its own

@@ -116,8 +116,9 @@ impl Scene for IncidentScene {
         &self.drawn.chronicle
     }
 
-    fn timeline(&self, window: Window, width: u32) -> TimelineView {
-        self.drawn.timeline(window, width)
+    fn add_timeline_details(&self, view: &mut TimelineView) {
+        view.axis = axis::tick_labels(&self.drawn, view.window, view.width);
+        view.concluded = self.drawn.inferred_pixel_ranges(view.window, view.width);
     }
 
     fn longest_view_us(&self) -> u64 {

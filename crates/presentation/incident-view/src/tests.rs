@@ -134,10 +134,15 @@ fn frame_claims_nothing_without_log_evidence() {
     assert_eq!(text, "20:13:00.000: leader: c");
 }
 
+fn whole_timeline(drawn: IncidentViewModel, width: u32) -> quorum_view::timeline::TimelineView {
+    let scene: &dyn quorum_view::Scene = &IncidentScene::new(drawn.into());
+    scene.timeline(scene.whole(), width)
+}
+
 #[test]
 fn timeline_shows_log_times_and_inferred_ranges() {
     let drawn = paused_leader();
-    let view = drawn.timeline(drawn.full_window(), 1_000);
+    let view = whole_timeline(drawn, 1_000);
     assert_eq!(view.lanes.len(), 3);
     let axis = &view.axis;
     assert!(axis.iter().any(|tick| tick.1 == "20:13:04"), "{axis:?}");
@@ -253,8 +258,8 @@ fn replay_reproduces_outages_and_reports_differences() {
 fn empty_incident_has_empty_frame_and_timeline() {
     let drawn = IncidentViewModel::new(Incident::default());
     assert!(frame(&drawn, SimTime::ZERO).members.is_empty());
-    assert!(drawn.timeline(drawn.full_window(), 500).lanes.is_empty());
     assert_eq!(script(&drawn), None);
+    assert!(whole_timeline(drawn, 500).lanes.is_empty());
 }
 
 #[test]
@@ -277,7 +282,7 @@ fn stopped_member_is_described_as_down_not_crashed() {
     };
     let mut scene = IncidentScene::new(Rc::new(IncidentViewModel::new(incident)));
     scene.seek(SimTime(2_000_000));
-    let text = scene.playhead_words();
+    let text = <dyn quorum_view::Scene>::playhead_words(&scene);
     assert!(text.ends_with("went down"), "{text}");
 }
 

@@ -92,6 +92,7 @@ entry_points! { workbench {
     fn explain_status_line(page: &mut Page) { page.explain_status_line() }
     fn show_operation(page: &mut Page, id: OperationId) { page.tools.inspector.operations.select_and_reveal(id, &page.player) }
     fn start_what_if(page: &mut Page, options: &WorldOptions, seed: u64) { page.tools.what_if.start_comparison(options, seed, &page.player) }
+    fn refresh_timeline(page: &mut Page) { page.tools.timeline.refresh_chart(&page.player) }
     fn refresh_failure_scenarios(page: &mut Page) { page.tools.inspector.why.refresh_latest_write_certainty(&page.player) }
     fn restore_scenario(page: &mut Page, saved: tools::scenarios::SavedScenario) { page.tools.scenarios.restore(saved, &mut page.player) }
     fn find_scenario(name: &str) -> Option<&'static Scenario> { SCENARIOS.iter().find(|scenario| scenario.name == name) }

@@ -103,6 +103,9 @@ impl Page {
             chunks::export::prepare_tab(self);
         }
         chunks::apply_lifecycle(&mut self.tools, Lifecycle::Refresh(&self.player));
+        if self.player.policy.has_timeline && Chunk::Workbench.is_loaded() {
+            chunks::workbench::refresh_timeline(self);
+        }
         self.route.after_refresh(self);
         // `Page::on_chunk_settled` refreshes them once the chunk is loaded.
         if self.tools.lesson.shows_write_certainty() && Chunk::Workbench.is_loaded() {

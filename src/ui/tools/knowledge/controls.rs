@@ -64,7 +64,8 @@ pub fn view_time_slider(player: &Player) -> Html {
         };
         html! { <i class={class} style={format!("left:{left:.1}%;{}", term_style(interval.term))} /> }
     });
-    let oninput = on_input(|us| Message::Seek(SimTime(us.parse::<f64>().unwrap_or(0.0) as u64)));
+    // Rust's float parser would add 10 kB to the download.
+    let oninput = on_input(|us| Message::Seek(SimTime(web_sys::js_sys::parse_float(&us) as u64)));
     html! {
         <>
             <div class="own-time">

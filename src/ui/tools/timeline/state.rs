@@ -139,10 +139,23 @@ impl Tool for State {
             .set_paused_for(PauseReason::Scrubbing, self.viewport.is_scrubbing());
     }
 
-    fn refresh(&mut self, player: &Player) {
-        if !player.policy.has_timeline {
-            return;
-        }
+    fn reset(&mut self) {
+        *self = State {
+            step_filter: self.step_filter,
+            height: self.height,
+            viewport: self.viewport.for_new_timeline(),
+            ..State::default()
+        };
+    }
+
+    fn language_changed(&mut self) {
+        self.cache_key = None;
+    }
+}
+
+impl State {
+    /// Updates the chart. Unlike the messages, which also come from keys, only the workbench's chunk needs this.
+    pub fn refresh_chart(&mut self, player: &Player) {
         let (scene, full) = (player.scene(), player.scene().whole());
         let position = scene.position();
         if position != self.last_playhead {
@@ -199,21 +212,6 @@ impl Tool for State {
         });
     }
 
-    fn reset(&mut self) {
-        *self = State {
-            step_filter: self.step_filter,
-            height: self.height,
-            viewport: self.viewport.for_new_timeline(),
-            ..State::default()
-        };
-    }
-
-    fn language_changed(&mut self) {
-        self.cache_key = None;
-    }
-}
-
-impl State {
     /// Returns the time range that the timeline shows: the zoomed range, or else the entire run.
     pub fn window(&self, player: &Player) -> Window {
         let zoomed = self.viewport.zoom_window;

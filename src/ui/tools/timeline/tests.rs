@@ -35,7 +35,7 @@ impl Fixture {
     fn refresh(&mut self) {
         self.player.refresh(0);
         self.player.sync_side_panels();
-        self.state.refresh(&self.player);
+        self.state.refresh_chart(&self.player);
     }
 
     fn send(&mut self, message: Message) {

@@ -40,7 +40,7 @@ pub(crate) fn with_vacancies(chronicle: &RunSummary, window: Window, width: u32)
     }
 }
 
-/// Now [`Scene::under_words`](crate::Scene::under_words).
+/// Now `Scene::under_words`.
 #[deprecated(note = "now `view::Scene::under_words`")]
 pub fn under_words(chronicle: &RunSummary, picture: &TimelineView, x: u32) -> String {
     // How far the run goes is not known here, so an outage that is not over is left out.
@@ -49,7 +49,7 @@ pub fn under_words(chronicle: &RunSummary, picture: &TimelineView, x: u32) -> St
     })
 }
 
-/// Now [`Scene::playhead_words`](crate::Scene::playhead_words).
+/// Now `Scene::playhead_words`.
 #[deprecated(note = "now `view::Scene::playhead_words`")]
 pub fn playhead_words(session: &Session) -> String {
     let names = Names::from_world(session.world());

@@ -2,7 +2,7 @@
 
 use crate::diagrams::sequence::TimeWindow;
 use crate::diagrams::timeline::{
-    self, TimelineFormatter, TimelineView, Window, describe_last_action, timeline,
+    self, TimelineFormatter, TimelineView, Window, describe_last_action,
 };
 use crate::forms::commands::{self, CommandTarget, CommandView, Direction};
 use crate::model::frame::Frame;
@@ -53,8 +53,8 @@ pub trait Scene {
     #[doc(alias = "summary")]
     fn outline(&self) -> &RunSummary;
 
-    /// Lays out the timeline for the time range `window`, `width` pixels wide.
-    fn timeline(&self, window: Window, width: u32) -> TimelineView;
+    /// Adds what only this kind of scene has to a timeline of its summary.
+    fn add_timeline_details(&self, view: &mut TimelineView);
 
     /// Returns the longest time span that the message sequence diagram may show, in microseconds.
     #[doc(alias = "max_span_us")]
@@ -102,10 +102,21 @@ pub trait Scene {
     fn request_words(&self, _: OperationId, _: SimTime) -> Option<String> {
         None
     }
+}
+
+// As methods of the trait, these would be part of the download of every page that has a scene.
+impl dyn Scene + '_ {
+    /// Lays out the timeline for the time range `window`, `width` pixels wide.
+    pub fn timeline(&self, window: Window, width: u32) -> TimelineView {
+        let labels = |outage: &Outage| self.outage_names(outage);
+        let mut view = timeline::lay_out(self.outline(), window, width, self.end().time, &labels);
+        self.add_timeline_details(&mut view);
+        view
+    }
 
     /// Returns the hover text for position `x` on the timeline: the time, followed by the events at that time.
     #[doc(alias = "describe_hover")]
-    fn under_words(&self, view: &TimelineView, x: u32) -> String {
+    pub fn under_words(&self, view: &TimelineView, x: u32) -> String {
         with_timeline_formatter(self, &|texts| {
             timeline::describe_hover(self.outline(), texts, view, x)
         })
@@ -114,7 +125,7 @@ pub trait Scene {
     /// Describes the playhead position for screen readers, such as `4.120 s of 20.000 s, last: infra2 crashed`. Also
     /// mentions any current outage and the oldest pending request.
     #[doc(alias = "describe_playhead")]
-    fn playhead_words(&self) -> String {
+    pub fn playhead_words(&self) -> String {
         let (outline, now) = (self.outline(), self.position().time);
         let text = with_timeline_formatter(self, &|texts| {
             timeline::describe_playhead(outline, texts, now)
@@ -128,10 +139,7 @@ pub trait Scene {
 }
 
 /// Calls `f` with a `TimelineFormatter` that delegates to the scene's formatting methods.
-fn with_timeline_formatter<S: Scene + ?Sized>(
-    scene: &S,
-    f: &dyn Fn(&TimelineFormatter) -> String,
-) -> String {
+fn with_timeline_formatter(scene: &dyn Scene, f: &dyn Fn(&TimelineFormatter) -> String) -> String {
     f(&TimelineFormatter {
         format_time: &|at| scene.clock(at),
         describe_marker: &|marker| scene.marker_text(marker),
@@ -203,8 +211,8 @@ impl Scene for Session {
         self.summary()
     }
 
-    fn timeline(&self, window: Window, width: u32) -> TimelineView {
-        timeline(self, window, width)
+    fn add_timeline_details(&self, view: &mut TimelineView) {
+        timeline::add_session_details(self, view);
     }
 
     fn request_words(&self, id: OperationId, now: SimTime) -> Option<String> {

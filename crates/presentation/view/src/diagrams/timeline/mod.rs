@@ -19,12 +19,12 @@ pub use window::Window;
 #[doc(hidden)]
 pub use {outages::outage_texts, text::decimal_places};
 
+use crate::scenes::scene::Scene;
 use quorum_base::SharedSort;
 use quorum_raft::{NodeId, Term};
 use quorum_sim::SimTime;
 use quorum_timeline::{
-    BranchId, Marker, MarkerKind, MemberStatus, Outage, Position, RunSummary, Session,
-    StatusInterval,
+    BranchId, Marker, MarkerKind, MemberStatus, Position, RunSummary, Session, StatusInterval,
 };
 
 /// The minimum width of a bar in a member's lane. A narrower bar is absorbed by the next one.
@@ -143,12 +143,12 @@ pub struct BranchView {
 
 /// Lays out the part of the session's current branch that lies in `window`, for a timeline `width` pixels wide.
 pub fn timeline(session: &Session, window: Window, width: u32) -> TimelineView {
-    let end = session.end().time;
-    let labels = |outage: &Outage| outage_texts(outage, end);
-    let mut view = TimelineView {
-        branches: branches(session, window, width),
-        ..lay_out(session.summary(), window, width, end, &labels)
-    };
+    <dyn Scene>::timeline(session, window, width)
+}
+
+/// Adds the branches, and removes request marks that would mislead.
+pub(crate) fn add_session_details(session: &Session, view: &mut TimelineView) {
+    view.branches = branches(session, view.window, view.width);
     // The writes that build a figure of the Raft paper are not about latency.
     const MAX_FIGURE_REQUESTS: usize = 50;
     let is_figure = session.world().uses_paper_preset()
@@ -156,7 +156,6 @@ pub fn timeline(session: &Session, window: Window, width: u32) -> TimelineView {
     if view.has_marks && (is_figure || requests::is_mostly_kubernetes_traffic(session)) {
         (view.has_marks, view.requests) = (false, Vec::new());
     }
-    view
 }
 
 /// Lays out a timeline from the summary of a simulation run or a real incident, which ends at `end`. `labels` returns

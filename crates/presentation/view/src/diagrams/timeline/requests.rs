@@ -451,7 +451,7 @@ mod tests {
         assert_eq!(describe(1, session.now()), expected);
         let waits = "client B: put name ann · pending for 1.2 s";
         assert_eq!(describe(2, session.now()), waits);
-        let text = crate::Scene::playhead_words(&session);
+        let text = <dyn crate::Scene>::playhead_words(&session);
         assert!(text.ends_with(waits), "{text}");
         session.advance(6_000_000);
         let unknown = describe_request(&session, OperationId(2), session.now()).unwrap();
