@@ -93,7 +93,11 @@ fn qualified_names(text: &str) -> impl Iterator<Item = Range<usize>> {
             && name.contains(|it: char| it.is_ascii_lowercase());
         // A version or a duration has a digit there, as in `v3.5.16` and `1.5s`.
         let is_domain = last.len() > 1 && last.starts_with(|it: char| it.is_ascii_alphabetic());
-        let is_call = text[word.end()..].starts_with('(');
+        // A stack trace numbers its closures, as in `executeJob.func1`.
+        let is_closure = last
+            .strip_prefix("func")
+            .is_some_and(|it| it.parse::<u8>().is_ok());
+        let is_call = is_closure || text[word.end()..].starts_with('(');
         (is_domain && !is_identifier && !is_call).then(|| word.start()..word.start() + name.len())
     })
 }
@@ -117,7 +121,8 @@ fn names_in_host_position(text: &str) -> Vec<Range<usize>> {
             r"\bvalid for (HOST(?:, HOST)*), not ",
             r"\bvalid for [^\x22]*, not (HOST)",
             r#""(HOST) *" does not match"#,
-            &format!(r#"(?i){field}(?: *")? *[:=]? *\[? *"(HOST(?::\d+)?(?: *"[ ,]*"HOST(?::\d+)?)*)"#),
+            &format!(r#"(?i){field}(?: *")? *[:=]? *"(HOST)"#),
+            &format!(r#"(?i){field}(?: *")? *[:=]? *\[ *"(HOST(?::\d+)?(?: *"[ ,]*"HOST(?::\d+)?)*)"#),
             &format!(r"(?i){field}=(HOST)"),
             r#"(?:"name *": *"|"Name *": *"|\{Name:|--name[= ]|\bnode +")(HOST)"#,
         ]

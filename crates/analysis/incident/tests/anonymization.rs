@@ -8,7 +8,7 @@ use regex_lite::{Captures, Regex};
 use std::net::{Ipv4Addr, Ipv6Addr};
 
 /// Fields in which etcd, gRPC and Go's libraries write a host. `HOST` has brackets if it is an IPv6 address.
-const FIELDS: [&str; 20] = [
+const FIELDS: [&str; 21] = [
     r#""error":"dial tcp HOST:2380: connect: connection refused""#,
     r#""error":"dial tcp HOST:8443: i/o timeout""#,
     r#""error":"read tcp 127.0.0.1:2380-\u003eHOST:2379: i/o timeout""#,
@@ -29,6 +29,7 @@ const FIELDS: [&str; 20] = [
     r#""error":"EOF","target":"dns:///HOST:443""#,
     r#""error":"EOF","endpoints":["HOST:443"]"#,
     r#""error":"EOF","host":"HOST:443""#,
+    r#""error":"EOF","remote":"HOST:42340""#,
 ];
 
 fn host() -> impl Strategy<Value = String> {
@@ -159,13 +160,28 @@ fn a_host_has_one_replacement_and_two_hosts_have_two() {
 }
 
 #[test]
+fn only_the_host_of_a_field_changes() {
+    for fields in FIELDS.iter().filter(|it| !it.contains("secret")) {
+        let line = |host| {
+            format!(r#"{{{fields},"reason":"none"}}"#)
+                .replace("HOST", host)
+                .replace("BARE", host)
+        };
+        assert_eq!(
+            Anonymizer::default().anonymize_line(&line("backup")),
+            line("host-1")
+        );
+    }
+}
+
+#[test]
 fn times_versions_files_and_identifiers_stay() {
     for line in [
         "2026-12-20T20:13:20.502Z took 1.5s, version v3.5.16, go1.22.7",
         r#""caller":"etcdserver/server.go:2379","logger":"raft","path":"/var/lib/etcd/member/snap/0000-0001.snap.db""#,
         "raft.node: 56e07ef9ac34367f elected leader at term 2",
         "range_response_count:1 size:2379 response_revision:12380",
-        "go.etcd.io/etcd/server/v3/etcdserver.(*EtcdServer).run /etcdserverpb.KV/Range addrConn.createTransport",
+        "go.etcd.io/etcd/server/v3/etcdserver.(*EtcdServer).run /etcdserverpb.KV/Range addrConn.createTransport executeJob.func1",
         "etcd.service: listen tcp 0.0.0.0:2379: bind: address already in use; no such host",
         "dial tcp [::1]:2379: https://127.0.0.1:2379 http://localhost:2380",
     ] {
