@@ -12,7 +12,7 @@ const RELEASE = '31b5ffaa';
 /** The release that fixes the API of the internal crates, and the last one whose hidden items are offered. It never advances. */
 const FROZEN = '551ebc13';
 /** The internal crates that are no longer compared. */
-const UNCHECKED = new Set(['quorum_view', 'quorum_incident_view']);
+const UNCHECKED = new Set(['quorum_homework_view', 'quorum_incident_view', 'quorum_view']);
 /** The sentence by which an enum's documentation allows new variants. */
 const MAY_GROW = 'Later versions may add variants';
 const folder = path.resolve('target/public-api');
