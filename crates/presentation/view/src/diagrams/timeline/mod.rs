@@ -19,12 +19,12 @@ pub use window::Window;
 #[doc(hidden)]
 pub use {outages::outage_texts, text::decimal_places};
 
-use crate::scenes::scene::Scene;
 use quorum_base::SharedSort;
 use quorum_raft::{NodeId, Term};
 use quorum_sim::SimTime;
 use quorum_timeline::{
-    BranchId, Marker, MarkerKind, MemberStatus, Position, RunSummary, Session, StatusInterval,
+    BranchId, Marker, MarkerKind, MemberStatus, Outage, Position, RunSummary, Session,
+    StatusInterval,
 };
 
 /// The minimum width of a bar in a member's lane. A narrower bar is absorbed by the next one.
@@ -143,7 +143,11 @@ pub struct BranchView {
 
 /// Lays out the part of the session's current branch that lies in `window`, for a timeline `width` pixels wide.
 pub fn timeline(session: &Session, window: Window, width: u32) -> TimelineView {
-    <dyn Scene>::timeline(session, window, width)
+    let end = session.end().time;
+    let labels = |outage: &Outage| outage_texts(outage, end);
+    let mut view = lay_out(session.summary(), window, width, end, &labels);
+    add_session_details(session, &mut view);
+    view
 }
 
 /// Adds the branches, and removes request marks that would mislead.
