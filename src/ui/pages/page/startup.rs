@@ -7,7 +7,7 @@ use crate::ui::pages::navigation::navigator::Navigator;
 use crate::ui::pages::navigation::url_parameters::invalid_value_error;
 use crate::ui::pages::runs::keeper::RunKeeper;
 use crate::ui::pages::{PlaygroundRoute, Route as _, chunks, route_for};
-use crate::ui::player::{Chunk, FastForwardTarget, ViewId};
+use crate::ui::player::{Chunk, Effect, FastForwardTarget, ViewId};
 use crate::ui::router::{Location, Parameter, RouteId};
 use crate::ui::storage::RunStore;
 use crate::ui::tools::{experiments, scenarios, what_if};
@@ -134,6 +134,12 @@ impl Page {
             let (value, expected) = ((step + 1).to_string(), format!("step={steps}"));
             self.navigator
                 .report_error(invalid_value_error("step", &value, &expected));
+        }
+        if let Some(target) = parameters
+            .step
+            .and(self.tools.lesson.focus_target_of_link())
+        {
+            self.effects.push(Effect::Focus(target));
         }
         if let Some(at) = parameters.seek_to {
             self.player.seek_time(at);

@@ -112,11 +112,21 @@ impl State {
         player.emit(Navigation::CloseView(ViewId::Why));
         // The selection belongs to the previous phase.
         player.emit(Effect::CloseCard);
-        player.emit(Effect::Focus(match self.phase() {
+        player.emit(Effect::Focus(self.focus_target()));
+    }
+
+    fn focus_target(&self) -> &'static str {
+        match self.phase() {
             Some(StepPhase::Asking) => "#lesson-question",
             Some(StepPhase::Doing) => "#lesson-words",
             _ => "#lesson-next",
-        }));
+        }
+    }
+
+    /// Returns the element to focus if a link has opened another step than the student's own.
+    pub fn focus_target_of_link(&self) -> Option<&'static str> {
+        let open = self.open_lesson.as_ref()?;
+        (open.guide.screen_index() != open.work.progress.resume_step()).then(|| self.focus_target())
     }
 
     /// Pauses or resumes playback for the lesson step's current phase (reading, answering, watching, …), and updates
