@@ -78,7 +78,7 @@ fn write(area: &dyn StorageArea, lesson: &str, work: &LessonWork) -> bool {
     } else {
         String::new()
     };
-    // What a clearing or a migration frees comes first, so that both work in full storage.
+    // The keys that a clearing or a migration empties come first, so that both work in full storage.
     area.set_all(&[
         (&format!("{HOMEWORK_PREFIX}{lesson}"), ""),
         (&format!("{DETAILS_PREFIX}{lesson}"), &work.encode_details()),

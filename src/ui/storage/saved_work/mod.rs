@@ -1,7 +1,7 @@
 //! [`SavedWork`]: the one owner of progress, answers, homework and drafts in browser storage. `docs/recording.md` has the keys.
 //!
 //! No tab keeps a copy that it writes back. Each write reads what is stored at that moment, and merges its change into it.
-//! What doesn't fit in local storage waits in session storage, or else in memory, and every read includes it.
+//! Work that doesn't fit in local storage goes to session storage, or else to memory, and every read includes it.
 
 mod draft;
 mod draft_store;
