@@ -8,7 +8,7 @@ import { pathProblems } from './api-paths.mjs';
 /** @import { Result, Stage } from '../stages.mjs' */
 
 /** The last release, which is the baseline of cargo-semver-checks. */
-const RELEASE = '31b5ffaa';
+const RELEASE = '30e06466';
 /** The release that fixes the API of the internal crates, and the last one whose hidden items are offered. It never advances. */
 const FROZEN = '551ebc13';
 /** The internal crates that are no longer compared. */
