@@ -72,6 +72,14 @@ for (const [address, label] of Object.entries(EDITORS)) {
     await reload(tab);
     await expect(editor(tab)).toHaveValue(text);
   });
+
+  pageTest(`the editor at ${address} keeps its warning in view on a small phone, also with a long text and errors`, { address, width: 346, height: 651 }, async (page) => {
+    await page.evaluate(fillStorage);
+    await editor(page).fill(`${await editor(page).inputValue()}${'\n# Mine\nwrong\n'.repeat(20)}`);
+    await expect(page.locator('.mistakes')).toBeVisible();
+    await editor(page).evaluate((field) => field.scrollIntoView({ block: 'start' }));
+    await expect(page.locator('.storage-warning')).toBeInViewport({ ratio: 1 });
+  });
 }
 
 pageTest('homework from two tabs adds up, and Clear my work reaches both', { address: '?lesson=keys' }, async (page) => {

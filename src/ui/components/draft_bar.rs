@@ -1,4 +1,4 @@
-//! The controls below an editor: its other drafts, *Discard* and its undo, and the warning that storage is full.
+//! The controls of an editor's draft: the other drafts, *Discard* and its undo, and the warning that storage is full.
 
 use super::{button, selected_index};
 use crate::ui::player::{Dispatch, dispatcher};
@@ -49,7 +49,6 @@ pub fn view_draft_bar<R: Dispatch + Clone>(
             }
             if draft.text().is_some() && !draft.is_file() { {button("quiet", discard_label, request(DraftMessage::Discard))} }
             if draft.can_undo() { {button("quiet draft-undo", tr!("draft.undo"), request(DraftMessage::Undo))} }
-            {view_storage_warning(draft.is_unsaved())}
         </div>
     }
 }

@@ -3,7 +3,9 @@
 use super::{Message, State};
 use crate::lessons::{MAX_LESSON_BYTES, check_with_source};
 use crate::ui::browser::read_text_file;
-use crate::ui::components::{button, file_button, on_input, source_editor, view_draft_bar};
+use crate::ui::components::{
+    button, file_button, on_input, source_editor, view_draft_bar, view_storage_warning,
+};
 use crate::ui::player::dispatcher;
 use crate::words::{Language, tr};
 use web_sys::File;
@@ -53,7 +55,8 @@ pub fn view_editor(state: &State) -> Html {
                     {button("btn primary", tr!("lesson.read"), Message::ToggleEditor)}
                 </span>
             </div>
-            {source_editor(tr!("lesson.own"), text.to_owned(), on_input(Message::SetDraft), html! { if !problems.is_empty() { <pre>{problems}</pre> } })}
+            {view_storage_warning(state.draft.is_unsaved())}
+            {source_editor(tr!("lesson.own"), text.to_owned(), on_input(Message::SetDraft), html! { if !problems.is_empty() { <pre tabindex="0">{problems}</pre> } })}
             {view_draft_bar(&state.draft, tr!("draft.discard"), Message::Draft)}
         </div>
     }

@@ -8,7 +8,7 @@ use crate::timeline::MAX_LINK;
 use crate::ui::browser::{base_url, is_localhost_or_file, is_single_file};
 use crate::ui::components::{
     AutoCopyField, button, copy_status_text, file_button, segment_button, view_code_spans,
-    view_draft_bar,
+    view_draft_bar, view_storage_warning,
 };
 use crate::ui::player::dispatcher;
 use crate::ui::router::{Location, Parameter};
@@ -26,6 +26,10 @@ pub fn view(
     draw: BlockDrawerView,
 ) -> Html {
     let errors = &state.review.errors;
+    let draft = state
+        .drafts
+        .get(state.example)
+        .filter(|_| state.file.is_none());
     html! {
         <main class="notes-page">
             <header>
@@ -37,6 +41,7 @@ pub fn view(
             </header>
             if let Some(open) = &state.file { {view_file(open, draw)} }
             <div class="own">
+                {view_storage_warning(draft.is_some_and(|it| it.is_unsaved()))}
                 <div class="notes-script">
                     {editor::view(state.script(), &state.review, state.line_offset())}
                     <div role="status" class="mistakes">if !errors.is_empty() { {view_problems(errors)} }</div>
@@ -44,7 +49,7 @@ pub fn view(
                 </div>
                 if state.file.is_some() {
                     <p class="dim">{tr!("notes.file.read-only")}</p>
-                } else if let Some(draft) = state.drafts.get(state.example) {
+                } else if let Some(draft) = draft {
                     {view_draft_bar(draft, tr!("notes.restore"), Message::Draft)}
                 }
             </div>
