@@ -28,13 +28,15 @@ const began = Date.now();
 
 /**
  * What is kept of this lesson. `points`: for each step that was answered or done, 1 if the first answer was right, or the task
- * was done; else 0. `done` and `score`: how it ended, since some platforms forget that.
+ * was done; else 0. `done` and `score`: how it ended, since some platforms forget that. `isPerStudent` is missing if the
+ * record began in an earlier package, whose students shared the browser's storage.
  */
-let kept = { lesson: document.title, points: {} };
+let kept = { lesson: document.title, points: {}, isPerStudent: true };
 /** Some platforms have one record for all lessons of a package: then it may be about another one. */
 let isOurs = true;
 try {
   const before = JSON.parse(get('suspend_data'));
+  kept.isPerStudent = before.isPerStudent;
   // Earlier packages kept the points alone.
   const known = before.points ? before : { ...kept, points: before };
   isOurs = known.lesson === kept.lesson;
@@ -74,7 +76,24 @@ page.searchParams.set('alone', 'marked');
 page.searchParams.set('step', (isOurs && get('core.lesson_location')) || 1);
 const frame = Object.assign(document.createElement('iframe'), { src: page.href, title: document.title, allowFullscreen: true });
 frame.style.cssText = 'position: fixed; inset: 0; width: 100%; height: 100%; border: 0';
+// Students may share a browser. The app prefixes its storage keys with this name, so each gets only their own run and homework.
+const student = get('core.student_id');
+if (student) frame.name = `quorum.student.${student}/`;
 document.body.append(frame);
+
+/**
+ * Copies the homework that an earlier package stored in this browser to the student's own keys, once.
+ * @param {string} name The lesson's name.
+ */
+function migrateHomework(name) {
+  const [key, marker] = [`quorum.proof.${name}`, `${frame.name}quorum.migrated.${name}`];
+  try {
+    const homework = localStorage.getItem(key);
+    if (!homework || localStorage.getItem(marker)) return;
+    localStorage.setItem(frame.name + key, homework);
+    localStorage.setItem(marker, 'yes');
+  } catch {} // Storage is full or blocked. The next step tries again.
+}
 
 /** The lesson that the frame shows first. A link in it can lead to another, which is none of this record. */
 let own;
@@ -91,6 +110,7 @@ addEventListener('message', ({ source, data }) => {
   if (data.event === 'step') {
     ({ step, asking } = data);
     set('core.lesson_location', step);
+    if (student && !kept.isPerStudent) migrateHomework(own);
   }
   // Only the first answer is a guess.
   if (data.event === 'answer') kept.points[step] ??= Number(data.right);

@@ -10,7 +10,7 @@ import { serve } from '../../scripts/static-server.mjs';
 import { tools } from '../../scripts/tools.mjs';
 import { until } from './quorum.mjs';
 import { openShare } from './share-dialog.mjs';
-import { pageTest } from './support.mjs';
+import { crashApp, pageTest } from './support.mjs';
 
 const { expect } = tools('@playwright/test');
 
@@ -74,9 +74,8 @@ async function answer(frame, lesson, step, isRight) {
   await frame.locator('button.choice').nth(answers.findIndex((line) => line.startsWith('+') === isRight)).click();
 }
 
-/** Opens the last step, and completes its task. */
+/** Completes the task of the last step, which is open. */
 async function solveTask(frame) {
-  await frame.getByRole('button', { name: /^Step 4/ }).click();
   for (const member of [4, 5]) {
     await frame.locator(`.member[data-member="${member}"]`).click();
     await frame.getByRole('button', { name: 'Crash', exact: true }).click();
@@ -134,6 +133,7 @@ pageTest('a lesson begins, is left, goes on and ends, and its score is the share
   await expect(frame.getByText('Right on a later try.')).toBeVisible();
   await expect(result).toBeVisible();
   assert.equal((await known(page)).core.score.raw, '33');
+  await frame.getByRole('button', { name: /^Step 4/ }).click();
   await solveTask(frame);
   await until(page, () => API.cmi.core.lesson_status === 'completed' && API.cmi.core.score.raw === '67');
 });
@@ -144,6 +144,7 @@ pageTest('a lesson that is done stays so, whatever the platform has kept of it',
   let frame = await open();
   await answer(frame, lesson, 2, true);
   await answer(frame, lesson, 3, false);
+  await frame.getByRole('button', { name: /^Step 4/ }).click();
   await solveTask(frame);
   await until(page, () => API.cmi.core.lesson_status === 'completed');
   const { core: done, suspend_data } = await known(page);
@@ -165,6 +166,69 @@ pageTest('a lesson that is done stays so, whatever the platform has kept of it',
   await frame.getByRole('button', { name: /^Step 2/ }).click();
   await frame.locator('button.choice').first().waitFor();
   assert.deepEqual((await known(page)).core, done);
+});
+
+/** Opens the submission form, and returns its field for the student's name. */
+async function openSubmission(frame) {
+  await frame.locator('#my-proof').click();
+  return frame.getByLabel('Your name');
+}
+
+pageTest('students who share a browser get only their own run, point and homework', { address }, async (page) => {
+  await page.locator('.lesson-text h1').waitFor();
+  const open = await platformWith(page, await saved(page));
+  const openTask = (student_id) => open({ core: { student_id, lesson_location: '4' } });
+  let frame = await openTask('ana');
+  await solveTask(frame);
+  await until(page, () => API.cmi.core.score.raw === '33');
+  await (await openSubmission(frame)).fill('Ana');
+
+  frame = await openTask('ana/2 ç');
+  await expect(frame.locator('.lesson-task .goal[data-reached=false]')).toHaveCount(2);
+  await expect(frame.locator('#my-proof')).toHaveCount(0);
+  assert.equal((await known(page)).core.score.raw, '0');
+  await solveTask(frame);
+  await expect(await openSubmission(frame)).toHaveValue('');
+
+  frame = await openTask('ana');
+  await expect(frame.locator('.lesson-task .goal[data-reached=true]')).toHaveCount(2);
+  await expect(await openSubmission(frame)).toHaveValue('Ana');
+
+  // The crash dialog finds the student's run.
+  await frame.locator('body').evaluate(crashApp);
+  await frame.locator('#broken-anew').click();
+  await expect(frame.locator('#broken')).toBeHidden();
+  await expect(frame.locator('.lesson-task .goal[data-reached=false]')).toHaveCount(2, { timeout: 60_000 });
+});
+
+const released = (name) => readFile(new URL(`../released/stored/${name}`, import.meta.url), 'utf8');
+const releasedStorage = JSON.parse(await released('storage-30e06466.json')).localStorage;
+
+pageTest('homework from an earlier package goes to a student who began in it, once', { address: (await released('lesson-link-30e06466.txt')).trim() }, async (page) => {
+  await page.locator('.lesson-text h1').waitFor();
+  const open = await platformWith(page, await saved(page));
+  const record = async () => {
+    const { core: { student_id }, suspend_data } = await known(page);
+    return { core: { student_id }, suspend_data };
+  };
+  await open({ core: { student_id: 'bruno' } });
+  const newRecord = await record();
+  const { isPerStudent: _, ...earlier } = JSON.parse(newRecord.suspend_data);
+  await page.evaluate((entries) => Object.assign(localStorage, entries), releasedStorage);
+
+  let frame = await open({ core: { student_id: 'ana' }, suspend_data: JSON.stringify(earlier) });
+  await expect(await openSubmission(frame)).toHaveValue('Ana Conceição');
+  await expect(frame.locator('.handed-in .goal[data-reached=true]')).toHaveCount(2);
+  await frame.getByRole('button', { name: 'Clear my work' }).click();
+  await expect(frame.getByLabel('Your name')).toHaveValue('');
+
+  for (const kept of [await record(), newRecord]) {
+    frame = await open(kept);
+    // The copy would follow the first step's event, so the next step shows its result.
+    await frame.locator('#lesson-next').click();
+    await until(page, () => API.cmi.core.lesson_location === '2');
+    await expect(frame.locator('#my-proof')).toHaveCount(0);
+  }
 });
 
 pageTest('a lesson that somebody has written is in its package', { address: '?lesson=' }, async (page) => {

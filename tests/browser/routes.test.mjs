@@ -5,12 +5,11 @@ import { tools } from '../../scripts/tools.mjs';
 import { advanceUntil, installClock } from './clock.mjs';
 import { saved, viewed } from './consumer.mjs';
 import { openImage, openShare } from './share-dialog.mjs';
-import { accessibleInBothThemes, pageTest } from './support.mjs';
+import { accessibleInBothThemes, crashApp, pageTest } from './support.mjs';
 
 const expect = tools('@playwright/test').expect.configure({ timeout: 30_000 });
 
 const button = (page, name) => page.getByRole('button', { name, exact: true });
-const crashApp = () => dispatchEvent(new ErrorEvent('error', { error: new WebAssembly.RuntimeError('unreachable') }));
 
 async function follow(page, name, screen) {
   await page.getByRole('link', { name, exact: true }).first().click();

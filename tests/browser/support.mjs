@@ -239,3 +239,6 @@ export function pageTest(name, { paused = false, address = '?workbench', look = 
     }
   });
 }
+
+/** Opens the crash dialog, as a panic does. It runs in the page. */
+export const crashApp = () => dispatchEvent(new ErrorEvent('error', { error: new WebAssembly.RuntimeError('unreachable') }));

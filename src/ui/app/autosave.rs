@@ -1,7 +1,9 @@
 //! Decides when to save the run: after each action, and regularly during playback.
 
 use super::{App, AppMessage, send_after};
-use crate::ui::browser::{Listener, changed_storage_key, now_ms, set_root_attribute, window};
+use crate::ui::browser::{
+    Listener, changed_storage_key, now_ms, set_root_attribute, student_key_prefix, window,
+};
 use crate::ui::router::Parameter;
 use crate::ui::storage::{RunSlot, SavedWork};
 use gloo_timers::callback::Timeout;
@@ -35,17 +37,15 @@ pub(super) fn listen_for_page_hide(link: Scope<App>) -> Listener {
 }
 
 pub(super) fn listen_for_other_tabs(link: Scope<App>) -> Listener {
-    Listener::new(
-        &window(),
-        "storage",
-        move |event: web_sys::Event| match changed_storage_key(&event) {
+    Listener::new(&window(), "storage", move |event: web_sys::StorageEvent| {
+        match changed_storage_key(&event) {
             Some(key) if SavedWork::has_key(&key) => {
                 link.send_message(AppMessage::SavedWorkChanged)
             }
             Some(_) => {}
             None => link.send_message(AppMessage::StorageCleared),
-        },
-    )
+        }
+    })
 }
 
 impl App {
@@ -85,7 +85,8 @@ impl App {
         let slot = of_lesson.or(self.page.player.policy.storage);
         if std::mem::replace(&mut self.autosave.published_slot, slot) != slot {
             let slot = slot.filter(|it| self.page.runs.is_persistent(*it));
-            set_root_attribute("data-slot", slot.map_or("", RunSlot::prefix));
+            let prefix = slot.map(|it| student_key_prefix() + it.prefix());
+            set_root_attribute("data-slot", &prefix.unwrap_or_default());
         }
     }
 }

@@ -45,7 +45,7 @@ pub use scroll::{
     InViewObserver, reveal_in_container, scroll_into_view, scroll_range_into_view, scroll_to_end,
 };
 pub use size::{SizeObserver, initial_element_size, window_size};
-pub use storage::{changed_storage_key, load_local, save_local};
+pub use storage::{changed_storage_key, load_local, save_local, student_key_prefix};
 pub use svg_export::capture_svgs;
 pub use url::{
     base_url, current_url, is_localhost_or_file, is_sandboxed, is_single_file, open_app_in_new_tab,
@@ -93,11 +93,6 @@ pub fn now_ms() -> f64 {
 /// Returns the microseconds since the Unix epoch, or `None` outside a browser.
 pub fn unix_time_us() -> Option<i64> {
     has_window().then(|| (Date::now() * 1_000.0) as i64)
-}
-
-/// Returns the milliseconds since the Unix epoch.
-pub fn unix_time_ms() -> u64 {
-    Date::now() as u64
 }
 
 /// Formats a time as the browser's locale and time zone write it. Outside a browser, it uses RFC 3339.

@@ -1,8 +1,10 @@
 //! Preferences in local storage. Where the browser blocks it (private windows, sandboxed iframes), writes are ignored.
 
 use super::{has_window, window};
-use web_sys::Event;
-use web_sys::js_sys::Reflect;
+use web_sys::StorageEvent;
+
+/// The start of the name that `embed/scorm.js` gives its iframe. The student's ID follows.
+const STUDENT_FRAME: &str = "quorum.student.";
 
 pub fn save_local(key: &str, value: &str) {
     if let Ok(Some(storage)) = window().local_storage() {
@@ -18,7 +20,16 @@ pub fn load_local(key: &str) -> Option<String> {
     storage.get_item(key).ok().flatten()
 }
 
-/// Returns the key of a `storage` event, or `None` if the whole storage was cleared.
-pub fn changed_storage_key(event: &Event) -> Option<String> {
-    Reflect::get(event, &"key".into()).ok()?.as_string()
+/// Returns the prefix of the keys of runs and saved work. It is empty except in an LMS, whose students may share a browser.
+pub fn student_key_prefix() -> String {
+    let name = window().name().ok();
+    name.filter(|it| it.starts_with(STUDENT_FRAME))
+        .unwrap_or_default()
+}
+
+/// Returns the key of a `storage` event without this student's prefix, or `None` if the whole storage was cleared.
+pub fn changed_storage_key(event: &StorageEvent) -> Option<String> {
+    let key = event.key()?;
+    let unprefixed = key.strip_prefix(&student_key_prefix());
+    Some(unprefixed.unwrap_or(&key).to_owned())
 }

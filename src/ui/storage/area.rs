@@ -45,27 +45,44 @@ impl dyn StorageArea + '_ {
     }
 }
 
-/// Session or local storage, or `None` if the browser blocks it.
-impl StorageArea for Option<web_sys::Storage> {
+/// The keys of session or local storage that start with `prefix`.
+pub(super) struct BrowserArea {
+    /// `None` if the browser blocks it.
+    pub storage: Option<web_sys::Storage>,
+    pub prefix: String,
+}
+
+impl BrowserArea {
+    fn stored_key(&self, key: &str) -> String {
+        self.prefix.clone() + key
+    }
+}
+
+impl StorageArea for BrowserArea {
     fn get(&self, key: &str) -> Option<String> {
-        self.as_ref()?.get_item(key).ok()?
+        self.storage
+            .as_ref()?
+            .get_item(&self.stored_key(key))
+            .ok()?
     }
 
     fn set(&self, key: &str, value: &str) -> bool {
-        self.as_ref()
-            .is_some_and(|it| it.set_item(key, value).is_ok())
+        self.storage
+            .as_ref()
+            .is_some_and(|it| it.set_item(&self.stored_key(key), value).is_ok())
     }
 
     fn remove(&self, key: &str) {
-        if let Some(storage) = self {
+        if let Some(storage) = &self.storage {
             // Removing doesn't fail.
-            let _ = storage.remove_item(key);
+            let _ = storage.remove_item(&self.stored_key(key));
         }
     }
 
     fn keys(&self) -> Vec<String> {
         (0..)
-            .map_while(|index| self.as_ref()?.key(index).ok()?)
+            .map_while(|index| self.storage.as_ref()?.key(index).ok()?)
+            .filter_map(|key| key.strip_prefix(&self.prefix).map(str::to_owned))
             .collect()
     }
 }

@@ -19,7 +19,8 @@ pub use saved_work::{
 };
 pub use slot::{LessonOrigin, RunSlot, StoredConsole, StoredRun, run_checksum};
 
-use super::browser::{unix_time_ms, window};
+use super::browser::{student_key_prefix, unix_time_us, window};
+use area::BrowserArea;
 use std::rc::Rc;
 
 #[non_exhaustive]
@@ -73,12 +74,17 @@ impl RunStore {
     }
 
     pub fn in_browser(is_framed: bool) -> RunStore {
-        let [tab, site] = [window().session_storage(), window().local_storage()]
-            .map(|it| Rc::new(it.ok().flatten()));
+        let [tab, site] = [window().session_storage(), window().local_storage()].map(|it| {
+            Rc::new(BrowserArea {
+                storage: it.ok().flatten(),
+                prefix: student_key_prefix(),
+            })
+        });
+        let clock: Clock = || unix_time_us().unwrap_or(0) as u64 / 1_000;
         if is_framed {
-            RunStore::for_iframe(tab, site, unix_time_ms)
+            RunStore::for_iframe(tab, site, clock)
         } else {
-            RunStore::new(tab, site, unix_time_ms)
+            RunStore::new(tab, site, clock)
         }
     }
 
