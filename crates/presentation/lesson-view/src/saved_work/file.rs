@@ -87,11 +87,12 @@ impl WorkFile {
         text + LAST_LINE + "\n"
     }
 
-    /// Reads a whole file, also one of an earlier release. Blank lines and the kind of line ending don't matter.
+    /// Reads a whole file, also one of an earlier release. Blank lines, no-break spaces and the kind of line ending don't matter.
     ///
     /// # Errors
     /// Fails if any part of the file can't be read.
     pub fn from_text(text: &str) -> Result<WorkFile, ImportError> {
+        let text = text.replace('\u{a0}', " ");
         let lines = text
             .trim_start_matches('\u{feff}')
             .split(['\r', '\n'])
@@ -179,6 +180,7 @@ mod tests {
         for text in [
             text.replace('\n', "\r\n"),
             text.replace('\n', " \r"),
+            text.replace(' ', "\u{a0}"),
             format!("\u{feff}\n{}", text.trim_end()),
             text,
         ] {
