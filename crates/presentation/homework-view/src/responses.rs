@@ -140,15 +140,23 @@ fn parse_table(text: &str) -> Option<Vec<Vec<String>>> {
         };
         records.iter().filter(has_cells).any(has_link)
     };
-    let exports = b",;"
+    let export = b",;"
         .iter()
-        .map(|&delimiter| parse_csv(text, delimiter, true));
-    // Not all spreadsheets escape a cell that starts with a quote. Parsed as quoted, it would swallow the rows below.
+        .map(|&delimiter| parse_csv(text, delimiter, true))
+        .find(is_export);
     let swallows = |cell: &String| cell.contains('\t') && !find_links(cell).is_empty();
+    // A CSV file may have tabs within its cells. In TSV, there is one beside each link.
+    if export
+        .as_ref()
+        .is_some_and(|records| !records.iter().flatten().any(swallows))
+    {
+        return export;
+    }
+    // Not all spreadsheets escape a cell that starts with a quote. Parsed as quoted, it would swallow the rows below.
     let copied = Some(parse_csv(text, b'\t', true))
         .filter(|records| !records.iter().flatten().any(swallows));
     let copied = Some(copied.unwrap_or_else(|| parse_csv(text, b'\t', false))).filter(is_copied);
-    copied.or_else(|| { exports }.find(is_export))
+    copied.or(export)
 }
 
 fn parse_csv(text: &str, delimiter: u8, has_quotes: bool) -> Vec<Vec<String>> {
@@ -305,4 +313,5 @@ fn is_timestamp(cell: &str) -> bool {
         three[0].is_ascii_digit() && b":/-.".contains(&three[1]) && three[2].is_ascii_digit()
     };
     digits >= 6 && cell.len() < 50 && cell.as_bytes().windows(3).any(joins)
+        || timestamps::parse_serial(cell).is_some()
 }

@@ -195,6 +195,11 @@ fn parses_csv_and_tsv_form_exports() {
         format!(
             "sep=;\nHomework 3\n\nName;Proof\nAna Souza;Mine: {ana}\nEva Lima;Mine: {eva}\nFin Ito;\n"
         ),
+        format!("Note,Name,Proof\n\"Two\tleaders\",Ana Souza,{ana}\n,Eva Lima,{eva}\n,Fin Ito,\n"),
+        format!("Ana Souza;{ana};Two\tleaders\nEva Lima;{eva};\nFin Ito;;\n"),
+        format!(
+            "Name, in full\tName\tProof\nSouza, A\tAna Souza\t{ana}\nLima, E\tEva Lima\t{eva}\nIto, F\tFin Ito\t\n"
+        ),
         format!("Homework 3\t\nName\tProof\nAna Souza\t{ana}\nEva Lima\t{eva}\nFin Ito\t\n"),
     ];
     for export in &exports {
@@ -425,6 +430,8 @@ fn latest_explanation_counts_whatever_the_order_of_the_input() {
         ["2027-01-07 10:00", "2027-01-08 09:00"],
         ["31/12/2026 9:00", "02/01/2027 8:00"],
         ["1/2/2027 11:00 AM", "1/2/2027 1:00 PM"],
+        ["46394.4166666667", "46394.5"],
+        ["46394,75", "46395,125"],
     ] {
         inputs.push([
             format!("{before}\tAna\t{}", link(&old)),

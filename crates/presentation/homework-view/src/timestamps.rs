@@ -1,5 +1,7 @@
 //! Reads the timestamps of a form's export, far enough to order its rows. All rows have the same format and time zone.
 
+use std::ops::Range;
+
 /// The year, month, day, hour, minute and second.
 pub(super) type DateTime = [u32; 6];
 
@@ -14,7 +16,10 @@ const MONTHS: [&str; 12] = [
 pub(super) fn parse_column(cells: &[&str]) -> Vec<Vec<DateTime>> {
     let readings: Vec<_> = cells
         .iter()
-        .map(|cell| [true, false].map(|is_day_first| parse(cell, is_day_first)))
+        .map(|cell| {
+            [true, false]
+                .map(|is_day_first| parse_serial(cell).or_else(|| parse(cell, is_day_first)))
+        })
         .collect();
     let is_possible = |order: usize| {
         readings
@@ -26,6 +31,18 @@ pub(super) fn parse_column(cells: &[&str]) -> Vec<Vec<DateTime>> {
         .iter()
         .map(|it| orders.iter().filter_map(|order| it[*order]).collect())
         .collect()
+}
+
+/// Reads a spreadsheet's serial date, such as `46394.5`, which counts days. The result only compares with others of its kind.
+pub(super) fn parse_serial(cell: &str) -> Option<DateTime> {
+    const DAYS_FROM_2009_TO_2119: Range<u32> = 40_000..80_000;
+    let (days, fraction) = cell.split_once(['.', ','])?;
+    let days = days
+        .parse()
+        .ok()
+        .filter(|it| DAYS_FROM_2009_TO_2119.contains(it))?;
+    let millionths = format!("{fraction:0<6.6}").parse().ok()?;
+    Some([0, 0, days, 0, 0, millionths])
 }
 
 fn parse(cell: &str, is_day_first: bool) -> Option<DateTime> {
