@@ -229,6 +229,10 @@ pageTest('homework from an earlier package goes to a student who began in it, on
     await until(page, () => API.cmi.core.lesson_location === '2');
     await expect(frame.locator('#my-proof')).toHaveCount(0);
   }
+
+  // The first packages kept only the points.
+  frame = await open({ core: { student_id: 'carla' }, suspend_data: '{}' });
+  await expect(await openSubmission(frame)).toHaveValue('Ana Conceição');
 });
 
 pageTest('a lesson that somebody has written is in its package', { address: '?lesson=' }, async (page) => {
