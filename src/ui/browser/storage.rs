@@ -4,7 +4,7 @@ use super::{has_window, window};
 use web_sys::StorageEvent;
 
 /// The start of the name that `embed/scorm.js` gives its iframe. The student's ID follows.
-const STUDENT_FRAME: &str = "quorum.student.";
+const STUDENT_IFRAME_PREFIX: &str = "quorum.student.";
 
 pub fn save_local(key: &str, value: &str) {
     if let Ok(Some(storage)) = window().local_storage() {
@@ -23,7 +23,7 @@ pub fn load_local(key: &str) -> Option<String> {
 /// Returns the prefix of the keys of runs and saved work. It is empty except in an LMS, whose students may share a browser.
 pub fn student_key_prefix() -> String {
     let name = window().name().ok();
-    name.filter(|it| it.starts_with(STUDENT_FRAME))
+    name.filter(|it| it.starts_with(STUDENT_IFRAME_PREFIX))
         .unwrap_or_default()
 }
 

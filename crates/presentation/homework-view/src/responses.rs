@@ -144,17 +144,17 @@ fn parse_table(text: &str) -> Option<Vec<Vec<String>>> {
         .iter()
         .map(|&delimiter| parse_csv(text, delimiter, true))
         .find(is_export);
-    let swallows = |cell: &String| cell.contains('\t') && !find_links(cell).is_empty();
+    let has_link_and_tab = |cell: &String| cell.contains('\t') && !find_links(cell).is_empty();
     // A CSV file may have tabs within its cells. In TSV, there is one beside each link.
     if export
         .as_ref()
-        .is_some_and(|records| !records.iter().flatten().any(swallows))
+        .is_some_and(|records| !records.iter().flatten().any(has_link_and_tab))
     {
         return export;
     }
     // Not all spreadsheets escape a cell that starts with a quote. Parsed as quoted, it would swallow the rows below.
     let copied = Some(parse_csv(text, b'\t', true))
-        .filter(|records| !records.iter().flatten().any(swallows));
+        .filter(|records| !records.iter().flatten().any(has_link_and_tab));
     let copied = Some(copied.unwrap_or_else(|| parse_csv(text, b'\t', false))).filter(is_copied);
     copied.or(export)
 }
