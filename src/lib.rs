@@ -62,20 +62,12 @@ pub mod view {
     pub use quorum_incident_view as incident;
     pub use quorum_lesson_view as lesson;
     pub use quorum_view::*;
-
-    quorum_base::deprecated_aliases! {
-        "submissions" => pub use quorum_homework_view as proofs;
-    }
 }
 
 // crates/cli
 pub use quorum_benchmark as benchmark;
 #[cfg(not(target_arch = "wasm32"))]
 pub use quorum_headless as headless;
-
-// Deprecated module names from the first release.
-pub mod lesson;
-pub mod load;
 
 // The UI runs only in a browser, so native builds compile it only for tests and docs.
 #[cfg(all(feature = "page", any(target_arch = "wasm32", test, doc)))]

@@ -151,9 +151,7 @@ fn tools_never_check_the_current_screen_and_other_code_rarely_does() {
 fn crates_have_no_import_cycles() {
     for folder in crate_source_dirs() {
         let files = without_tests(module_files(&folder));
-        let mut edges = import_edges(&files);
-        // A module re-exports its deprecated items, which in turn use it.
-        edges.retain(|(_, to)| !to.starts_with("deprecated"));
+        let edges = import_edges(&files);
         let top = |module: &str| module.split("::").next().unwrap_or_default().to_owned();
         let folders = edges.iter().map(|(from, to)| (top(from), top(to)));
         let folders = folders.filter(|(from, to)| from != to && !is_allowed_cycle(from, to));
@@ -205,12 +203,8 @@ fn view_layers(markdown: &str) -> Vec<String> {
 fn view_layer_violations((modules, text): &ModuleFile, layers: &[String]) -> Vec<String> {
     let rank = |folder: &String| layers.iter().position(|layer| layer == folder);
     let name = modules.join("::");
-    // The root and `deprecated` have the released paths of all layers.
-    if modules.is_empty()
-        || is_deprecated(modules)
-        || name == "test_support"
-        || name.ends_with("_tests")
-    {
+    // The root has the public paths of all layers.
+    if modules.is_empty() || name == "test_support" || name.ends_with("_tests") {
         return Vec::new();
     }
     let Some(own_rank) = rank(&modules[0]) else {
@@ -218,9 +212,7 @@ fn view_layer_violations((modules, text): &ModuleFile, layers: &[String]) -> Vec
     };
     let imports = imports::collect(&name, modules, text).into_iter();
     let forbidden = imports.filter(|path| match &path.target {
-        ImportTarget::BelowRoot(to) => {
-            !is_deprecated(to) && rank(&to[0]).is_none_or(|rank| rank > own_rank)
-        }
+        ImportTarget::BelowRoot(to) => rank(&to[0]).is_none_or(|rank| rank > own_rank),
         _ => true,
     });
     forbidden
@@ -261,15 +253,13 @@ fn backward_import_in_view_is_reported() {
             "use crate::model::frame::Frame; use super::sides;",
             0,
         ),
-        ("model::frame", "pub use crate::deprecated::frame::*;", 0),
-        ("deprecated::frame", "use crate::facts::reads;", 0),
         ("model::frame", "use crate::facts::reads;", 1),
         (
             "model::frame",
             "fn f() { super::super::facts::reads::f() }",
             1,
         ),
-        // A released path hides the layer.
+        // A public path hides the layer.
         ("facts::reads", "use crate::narrator::narrate;", 1),
         ("loose", "", 1),
     ] {
@@ -360,14 +350,11 @@ fn files_do_not_import_from_the_root_of_their_crate() {
     assert!(found.is_empty(), "name the defining module:\n{list}\n");
 }
 
-/// Deprecated aliases don't count, and neither do the `Message` and `State` that every tool has.
+/// The `Message` and `State` that every tool has don't count.
 #[test]
 fn no_exported_type_name_has_more_than_two_meanings() {
     let mut definitions: BTreeMap<String, Vec<String>> = BTreeMap::new();
     for (path, text) in ["src", "crates"].into_iter().flat_map(sources::rust_files) {
-        if is_deprecated(&module_path(&path)) {
-            continue;
-        }
         for line in text.lines() {
             let words: Vec<&str> = line.split([' ', '<', '(', ';', ':']).collect();
             // An enum inside `enum_table!` is indented, and the macro adds the `pub`.
@@ -386,30 +373,6 @@ fn no_exported_type_name_has_more_than_two_meanings() {
     assert!(definitions.contains_key("WorkerPool"));
     definitions.retain(|_, files| files.len() > 2);
     assert!(definitions.is_empty(), "{definitions:#?}");
-}
-
-fn is_deprecated(modules: &[String]) -> bool {
-    modules.first().is_some_and(|it| it == "deprecated")
-}
-
-/// A field cannot leave its struct, so only unindented items and methods count.
-#[test]
-fn deprecated_items_are_in_the_deprecated_module_of_their_crate() {
-    let mut found = Vec::new();
-    for (path, text) in sources::rust_files("crates") {
-        let is_method = |rest: &str| {
-            let declaration = rest.lines().find(|it| it.starts_with("    pub "));
-            declaration.is_some_and(|it| it.contains(" fn "))
-        };
-        let has_item = ["deprecated_aliases! {", "\n#[deprecated", "#![deprecated"]
-            .iter()
-            .any(|it| text.contains(it))
-            || text.split("\n    #[deprecated").skip(1).any(is_method);
-        if has_item && !is_deprecated(&module_path(&path)) {
-            found.push(path);
-        }
-    }
-    assert!(found.is_empty(), "{found:#?}");
 }
 
 #[test]

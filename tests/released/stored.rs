@@ -1,7 +1,7 @@
 //! What people stored with the first release opens, and its run is the same to the bit. `README.md` says what is there.
 
-use quorum::lesson::{Runner, Script, Verdict};
-use quorum::lessons::{Lesson, Proof};
+use quorum::lessons::{Lesson, Submission};
+use quorum::script::{Runner, Script, Verdict};
 use quorum::sim::SimTime;
 use quorum::timeline::{Position, Saved, Session, is_recording};
 use std::path::Path;
@@ -62,7 +62,7 @@ fn scripts_tell_the_same_story() {
         let text = read(&name);
         let mut today = Script::parse(&text).unwrap_or_else(|why| panic!("{}", why.render(&name)));
         let mut then = today.clone();
-        today.settle_edition(&text);
+        today.fall_back_to_passing_edition(&text);
         then.start.options.edition = 1;
         let play = |script: Script| {
             let mut session = script.session(None).unwrap();
@@ -107,7 +107,7 @@ fn proofs_are_judged_as_they_were() {
     let proofs = read("proofs.txt");
     for line in proofs.lines() {
         let (said, link) = line.rsplit_once(' ').unwrap();
-        let proof = Proof::from_link(link).unwrap();
+        let proof = Submission::from_link(link).unwrap();
         let file = format!(
             "{}/lessons/{}/en.md",
             env!("CARGO_MANIFEST_DIR"),
@@ -115,7 +115,7 @@ fn proofs_are_judged_as_they_were() {
         );
         let lesson = Lesson::parse(&std::fs::read_to_string(file).unwrap()).unwrap();
         let judged = proof
-            .judge(&lesson)
+            .grade(&lesson)
             .unwrap_or_else(|error| panic!("{}: {error}", proof.lesson));
         let says = format!(
             "{} {} {:016x}",

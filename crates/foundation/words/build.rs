@@ -8,15 +8,6 @@ mod ordering;
 use std::path::Path;
 use std::{env, fs, io};
 
-/// The key prefixes that were renamed after a release, as `(old, new)`. Keys with an old prefix remain valid.
-const RENAMED_KEY_PREFIXES: [(&str, &str); 5] = [
-    ("deed.load", "command.workload"),
-    ("deed.start-load", "command.start-workload"),
-    ("deed.stop-load", "command.stop-workload"),
-    ("deed.", "command."),
-    ("left.", "sidebar."),
-];
-
 fn entries(file: &str) -> impl Iterator<Item = (&str, &str)> {
     let lines = file.lines().filter(|line| !line.starts_with('#'));
     lines.filter_map(|line| line.split_once(" = "))
@@ -53,23 +44,13 @@ fn write_translations(keys: &[&str], out: &Path) -> io::Result<()> {
 
 fn main() -> io::Result<()> {
     let english = read_catalogue("en.txt")?;
-    println!("cargo::rerun-if-changed=src/retired.txt");
-    let retired = fs::read_to_string("src/retired.txt")?;
     let names: Vec<&str> = entries(&english).map(|(key, _)| key).collect();
-    let table = entries(&english)
-        .chain(entries(&retired))
-        .zip(0..)
-        .map(|((key, text), index)| (key.to_owned(), (index, text)));
-    let mut table: Vec<(String, (u16, &str))> = table.collect();
-    let current = table.clone();
-    for (old, new) in RENAMED_KEY_PREFIXES {
-        let renamed =
-            |(key, index): &(String, _)| Some((format!("{old}{}", key.strip_prefix(new)?), *index));
-        table.extend(current.iter().filter_map(renamed));
-    }
-    // Sort for binary search. If a key occurs twice, the first occurrence wins.
-    table.sort_by(|(a, _), (b, _)| a.cmp(b));
-    table.dedup_by(|(a, _), (b, _)| a == b);
+    let table = entries(&english).zip(0..);
+    let mut table: Vec<(&str, (u16, &str))> = table
+        .map(|((key, text), index)| (key, (index, text)))
+        .collect();
+    // Sort for binary search.
+    table.sort_by_key(|(key, _)| *key);
     let out = env::var_os("OUT_DIR").expect("cargo should set OUT_DIR");
     write_translations(&names, Path::new(&out))?;
     fs::write(Path::new(&out).join("keys.rs"), format!("&{table:?}"))

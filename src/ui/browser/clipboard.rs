@@ -25,6 +25,6 @@ pub fn copy_element_text(element: &Element) -> bool {
 
 fn copy_selected() -> bool {
     let document: HtmlDocument = document().unchecked_into();
-    // `execCommand` is deprecated, but also works where the Clipboard API is unavailable.
+    // `execCommand` also works where the Clipboard API is unavailable.
     document.exec_command("copy").unwrap_or(false)
 }

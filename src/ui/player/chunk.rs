@@ -61,12 +61,6 @@ impl Chunk {
     pub const PREFETCHED: &[Chunk] = &[Chunk::Workbench, Chunk::Console];
 
     pub fn from_name(name: &str) -> Option<Chunk> {
-        match name {
-            // Deprecated names, which programs may pass to `ui::load`.
-            "explore" | "logs" => Some(Chunk::Controls),
-            "editor" => Some(Chunk::Lesson),
-            "teacher" => Some(Chunk::Workbench),
-            _ => Chunk::ALL.iter().copied().find(|it| it.name() == name),
-        }
+        Chunk::ALL.iter().copied().find(|it| it.name() == name)
     }
 }

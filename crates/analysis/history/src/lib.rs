@@ -6,7 +6,6 @@
 //!
 //! This crate is internal. The docs of `quorum` say which items keep working.
 
-mod deprecated;
 mod edn;
 mod edn_nesting;
 mod events;
@@ -24,5 +23,3 @@ pub use file::{Format, read};
 pub use initial::InitialValues;
 pub use plural::count_of;
 pub use report::{CheckOutcome, Report, report};
-
-pub use deprecated::*;

@@ -28,7 +28,6 @@
 mod addresses;
 mod attribution;
 mod clock_skew;
-mod deprecated;
 mod diagnose;
 mod envelope;
 mod episodes;
@@ -63,7 +62,6 @@ pub mod ticket;
 mod warning_tag;
 mod warnings;
 
-pub use deprecated::*;
 pub use finding::{Finding, FindingKind, LeaderChange, LineRef, SnapshotCatchUp};
 pub use log_event::PeerError;
 pub use mask::{Anonymizer, mask};

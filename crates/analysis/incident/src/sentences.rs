@@ -5,7 +5,6 @@ mod message_keys;
 mod summary;
 mod warnings;
 
-pub use crate::deprecated::sentences::*;
 pub use summary::{IncidentSummary, summarize};
 pub use warnings::{WarningList, WarningText, describe_warnings};
 

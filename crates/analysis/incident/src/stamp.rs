@@ -3,7 +3,6 @@
 //! Times are integer microseconds since the Unix epoch. Integers avoid rounding errors, which matter because an
 //! election takes only milliseconds.
 
-pub use crate::deprecated::stamp::*;
 use quorum_base::calendar::{DAY, days_since_epoch};
 pub use quorum_base::calendar::{
     SECOND, Timestamp, format_date, format_time, in_year, rfc_3339, year,
@@ -268,16 +267,5 @@ mod tests {
         assert_eq!(parse_duration("0.1015"), Some(101_500));
         assert_eq!(parse_duration("soon"), None);
         assert_eq!(parse_duration(""), None);
-    }
-
-    #[test]
-    #[expect(
-        deprecated,
-        reason = "the API check does not follow re-exports across crates"
-    )]
-    fn released_reexports_still_work() {
-        let at: Moment = SECOND;
-        assert_eq!(day(at), "1970-01-01");
-        assert_eq!(time(at, 0), "00:00:01");
     }
 }

@@ -13,12 +13,9 @@
 //! This crate is internal. The docs of `quorum` say which items keep working.
 
 mod core;
-mod deprecated;
 mod session;
 mod world;
 
 pub use self::core::CoreLoad;
 pub use session::SessionLoad;
 pub use world::{WorldLoad, WorldWork, simulate_minutes};
-
-pub use deprecated::*;

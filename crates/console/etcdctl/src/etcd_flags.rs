@@ -463,10 +463,9 @@ fn validate_timeouts(launch: &Launch) -> Result<(), String> {
 mod tests {
     use super::*;
 
-    #[expect(deprecated, reason = "covers released API")]
     fn parse(line: &str) -> Result<Launch, ExitError> {
         let words: Vec<String> = line.split_whitespace().map(str::to_owned).collect();
-        crate::apply_etcd_flags(Launch::default(), &words)
+        apply_etcd_flags_for(EtcdVersion::default(), Launch::default(), &words)
     }
 
     #[test]

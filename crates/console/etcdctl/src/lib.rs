@@ -13,7 +13,6 @@ mod cobra;
 mod command;
 mod command_line;
 mod common_commands;
-mod deprecated;
 mod env;
 mod etcd_flags;
 mod etcdutl;
@@ -44,7 +43,6 @@ mod version;
 mod writer;
 
 pub use command_line::{CommandLineInfo, inspect_command_line_for};
-pub use deprecated::*;
 pub use env::Env;
 pub use etcd_flags::{ExitError, apply_etcd_flags_for};
 pub use kubectl::parse_kubectl_command;

@@ -5,7 +5,6 @@
 
 #![doc(hidden)]
 
-mod deprecated;
 pub mod escapes;
 pub mod filter;
 pub mod grammar;

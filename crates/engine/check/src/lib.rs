@@ -78,7 +78,6 @@
 
 mod checker;
 mod cluster_filter;
-mod deprecated;
 mod durability;
 mod election_safety;
 mod index_vec;

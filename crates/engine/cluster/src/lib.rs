@@ -89,7 +89,6 @@ mod client_runtime;
 mod command;
 mod command_cache;
 mod data_change;
-mod deprecated;
 mod endpoint;
 mod environment;
 mod etcd_version;
@@ -124,7 +123,6 @@ pub use call::{
 pub use client::{ClientError, ClientId, Operation, OperationId, Outcome};
 pub use command::{Command, CommandKind, Publish};
 pub use data_change::{Certificates, DataChange, DataCopy, LogCut, Restore};
-pub use deprecated::*;
 pub use endpoint::{Security, strip_tls_prefix, with_tls_prefix};
 pub use etcd_version::EtcdVersion;
 pub use fault::{Fault, LinkFault, MemberFault, MessageFault, backup_data_dir};

@@ -55,7 +55,6 @@
 #![warn(missing_docs)]
 
 mod auth;
-mod deprecated;
 mod error;
 mod lease;
 mod mvcc;
@@ -88,5 +87,3 @@ pub use response::{
 pub use store::{HashKv, Store};
 pub use v2::{V2Action, V2Error, V2Event, V2Method, V2Node, V2Request, V2Response, V2Store};
 pub use watch::{WatchBatch, WatchFilter};
-
-pub use deprecated::*;

@@ -172,7 +172,6 @@ pub mod quorum;
 pub mod ready;
 pub mod rules;
 
-mod deprecated;
 mod log;
 mod membership;
 mod node;
@@ -188,5 +187,3 @@ pub use progress::*;
 pub use ready::*;
 pub use snapshot_data::{SnapshotData, SnapshotSource};
 pub use types::*;
-
-pub use deprecated::*;

@@ -4,8 +4,6 @@
 //! A [`JointConfig`] knows nothing of messages, logs or terms. The values that it counts (votes, match indexes, send
 //! times of acknowledged heartbeats) are passed in as a function from voter to value.
 
-pub use crate::deprecated::quorum::*;
-
 use super::types::NodeId;
 use smallvec::SmallVec;
 use std::borrow::Cow;

@@ -1,7 +1,5 @@
 //! The output of a node: work for its driver (the code that does the node's I/O), and events for tracing and display.
 
-pub use crate::deprecated::ready::*;
-
 use super::membership::ConfError;
 use super::message::{Envelope, ReadContext, VoteRefusal};
 use super::types::{Entry, HardState, Index, NodeId, PersistentState, Snapshot, Term};

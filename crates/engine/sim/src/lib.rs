@@ -10,7 +10,6 @@
 //! This crate is internal. The docs of `quorum` say which items keep working.
 
 mod clock;
-mod deprecated;
 mod disk;
 mod layers;
 mod link;
@@ -31,5 +30,3 @@ pub use random::rng_stream;
 pub use small_map::SmallMap;
 pub use time::SimTime;
 pub use wal::{Corruption, Wal, WalEnd};
-
-pub use deprecated::*;

@@ -61,7 +61,6 @@
 
 mod branch_actions;
 mod certainty;
-mod deprecated;
 mod hash;
 mod history;
 mod position;
@@ -103,5 +102,3 @@ pub use summary::{
 pub use trace::Trace;
 pub use wire::link_codec;
 pub use wire::{FILE_ENDING, FORMAT_VERSION, MAX_LINK, MAX_TEXT, OpenError, is_recording};
-
-pub use deprecated::*;

@@ -3,8 +3,6 @@
 //! This module does its own date arithmetic because the `jiff` crate would add about 7 kB to the Wasm code that the web
 //! app loads at startup.
 
-pub use crate::deprecated::calendar::*;
-
 /// A point in time, in microseconds since the Unix epoch.
 pub type Timestamp = i64;
 

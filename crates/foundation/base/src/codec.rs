@@ -307,5 +307,4 @@ macro_rules! serde_as_bytes {
     )*};
 }
 
-pub use crate::deprecated::codec::*;
 pub use {impl_enum_codec, impl_struct_codec, serde_as_bytes};

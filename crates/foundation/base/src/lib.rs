@@ -11,8 +11,6 @@
 mod behaviour;
 pub mod calendar;
 pub mod codec;
-mod deprecated;
-mod deprecated_aliases;
 pub mod pasted;
 mod phrase;
 mod quote;
@@ -27,5 +25,3 @@ pub use quote::quote;
 pub use shared_vec::SharedVec;
 pub use sort::{CollectByInsert, SharedSort, insertion_sort};
 pub use text::{NotText, decode_text, escape_markup, split_digits};
-
-pub use deprecated::*;

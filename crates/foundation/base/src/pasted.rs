@@ -1,7 +1,5 @@
 //! Cleanup of text that was pasted from a web page, chat, terminal or word processor.
 
-pub use crate::deprecated::pasted::*;
-
 use std::borrow::Cow;
 
 /// Parses `text`, and on failure retries with copy-and-paste artifacts removed.

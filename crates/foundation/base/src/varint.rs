@@ -1,7 +1,5 @@
 //! Variable-length integers (varints), as in Protocol Buffers: seven bits per byte, least significant first.
 
-pub use crate::deprecated::varint::*;
-
 /// Appends `value` to `to` as a varint.
 pub fn write(value: u64, to: &mut Vec<u8>) {
     let mut left = value;

@@ -3,8 +3,7 @@
 //! This crate is internal. The docs of `quorum` say which items keep working.
 //!
 //! A catalogue is a text file, such as `en.txt`, with one `key = message` line per string. Placeholders are in braces
-//! (`{member}`), and lines that start with `#` are comments. `key!` and `tr!` check keys at compile time. When the
-//! app stops using a released key, move its English line to `retired.txt`.
+//! (`{member}`), and lines that start with `#` are comments. `key!` and `tr!` check keys at compile time.
 //!
 //! **To add a language**, append it to the list in `languages.rs`. Then copy `pt-BR.txt` and `glossary/pt-BR.txt`, name
 //! the copies after the language's BCP 47 tag, and translate them. Missing messages fall back to English;
@@ -21,12 +20,10 @@
 //! The engine is locale-independent: it returns `phrase!(KEY, ENGLISH, …)` values, which `view::wording` translates.
 //! The current language is thread-local, and never affects the result of a simulation run.
 
-mod deprecated;
 pub mod glossary;
 mod key_lookup;
 mod languages;
 
-pub use deprecated::*;
 pub use languages::Language;
 
 use quorum_base::{CollectByInsert, Phrase, phrase};
@@ -67,9 +64,7 @@ impl Catalogue {
     }
 
     fn get(&self, key: Key) -> &'static str {
-        // A retired key's index is beyond the catalogue.
-        let translated = self.by_index.get(usize::from(key.key_index));
-        translated.copied().flatten().unwrap_or(key.english_text)
+        self.by_index[usize::from(key.key_index)].unwrap_or(key.english_text)
     }
 }
 
@@ -254,7 +249,6 @@ mod tests {
         let file = "# Esperanto\nrule.other = alia\nwrite.key = ŝlosilo\nwords.test = {n} voĉoj\n";
         let texts =
             Catalogue::parse(ordering::order_by_keys(&keys, catalogue_entries(file)).leak());
-        // The indexes of retired keys follow those of the catalogue, and must find nothing.
         assert_eq!(texts.by_index.len(), keys.len());
         assert_eq!(texts.by_key.get("rule.other"), Some(&"alia"));
         let text = |key| texts.get(Key::named(key));

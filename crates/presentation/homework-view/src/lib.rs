@@ -6,7 +6,6 @@
 //! This crate is internal. The docs of `quorum` say which items keep working.
 
 mod assignment;
-mod deprecated;
 mod gradebook;
 mod link_scanner;
 mod responses;
@@ -18,8 +17,6 @@ mod timestamps;
 mod tsv;
 
 pub use assignment::{Assignment, Column, completion_text};
-#[expect(deprecated, reason = "released names, for programs that use them")]
-pub use deprecated::*;
 pub use gradebook::{Gradebook, TaskGrade};
 pub use link_scanner::has_submissions;
 pub use table::{Cell, GradeTable, StudentRow, build_grade_tables};

@@ -8,7 +8,6 @@
 //! This crate is internal. The docs of `quorum` say which items keep working.
 
 mod axis;
-mod deprecated;
 mod incident_frame;
 mod scene;
 mod script;
@@ -18,7 +17,6 @@ mod speed;
 mod tests;
 
 pub use axis::format_datetime;
-pub use deprecated::*;
 pub use incident_frame::frame;
 pub use scene::{IncidentPlayback, IncidentScene};
 pub use script::{replay, script};

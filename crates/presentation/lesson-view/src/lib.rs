@@ -4,7 +4,6 @@
 //! This crate is internal. The docs of `quorum` say which items keep working.
 
 mod animation;
-mod deprecated;
 mod faq_lints;
 mod file_table;
 mod key_table;
@@ -22,7 +21,6 @@ mod vocabulary;
 pub use animation::story::{SCENE_HEADER, animation_rows};
 #[doc(hidden)]
 pub use animation::{recorder::faq_scenes, scene::*};
-pub use deprecated::*;
 pub use faq_lints::lint_faq;
 pub use file_table::{FileRow, file_rows};
 #[doc(hidden)]

@@ -11,7 +11,6 @@
 //! Log analysis, lessons and homework have their own `*-view` crates: `quorum-incident-view`, `quorum-lesson-view` and
 //! `quorum-homework-view`.
 
-mod deprecated;
 mod diagrams;
 mod explanations;
 mod facts;
@@ -53,8 +52,6 @@ pub mod replication {
     pub use crate::scenes::message_labels::ValueLabeller;
 }
 
-#[expect(deprecated, reason = "released names, for programs that use them")]
-pub use deprecated::root::*;
 pub use explanations::inspector::message::{MessageState, MessageView, message_view};
 pub use facts::client::{client_views, operation_view};
 pub use model::frame::*;

@@ -1,5 +1,7 @@
 //! Small simulation runs shared by this crate's tests.
 
+use crate::facts::entries::written_value;
+use crate::guided::playground::{KEY, WriteView};
 use crate::guided::playground::{RequestView, WriteTracker};
 use crate::requests::request_form::{RequestRow, WriteStates};
 use quorum_cluster::{Action, ClientId, WorldOptions};
@@ -83,4 +85,11 @@ impl Xorshift {
 pub(super) fn listed_requests(session: &Session, tracker: &mut WriteTracker) -> Vec<RequestView> {
     let rows = RequestRow::recent(session, &WriteStates::new(session, tracker));
     rows.into_iter().filter_map(|it| it.progress).collect()
+}
+
+/// Returns the writes to the playground's key up to the playhead, newest first.
+pub(crate) fn writes(tracker: &mut WriteTracker, session: &Session) -> Vec<WriteView> {
+    let newest = session.operations().iter().rev();
+    let writes = newest.filter(|it| it.request().and_then(|it| written_value(it, KEY)).is_some());
+    tracker.write_views(session, writes.collect())
 }

@@ -54,11 +54,11 @@ fn status_reports_leader_waiting_for_slow_disk() {
 }
 
 #[test]
-#[expect(deprecated, reason = "covers released API")]
 fn look_ahead_predicts_messages_without_moving_session() {
     let mut session = session(3, 7);
     let before = (session.position(), session.trace_hash());
-    let ahead = quorum_view::stage::look_ahead(&session, SECOND);
+    let ahead = quorum_view::replication::ValueLabeller::new("name", true)
+        .labelled_look_ahead(&session, SECOND);
     assert_eq!((session.position(), session.trace_hash()), before);
     assert!(ahead.flights.len() > 10);
     let ids: Vec<_> = ahead.flights.iter().map(|flight| flight.id).collect();
@@ -70,7 +70,10 @@ fn look_ahead_predicts_messages_without_moving_session() {
     let mut next = coming.next();
     while let Some(flight) = next {
         assert!(session.step() && session.now().0 <= SECOND);
-        let sent = frame(&session).flights;
+        let labeller = quorum_view::replication::ValueLabeller::new("name", true);
+        let sent = labeller
+            .build_narrated_frame(&session, &quorum_view::narrator::narrate(&session))
+            .flights;
         while next.is_some_and(|next| sent.contains(next)) {
             next = coming.next();
         }
@@ -82,7 +85,6 @@ fn look_ahead_predicts_messages_without_moving_session() {
 }
 
 #[test]
-#[expect(deprecated, reason = "covers released API")]
 fn look_ahead_after_seek_follows_recorded_actions() {
     let mut session = cluster(3, 7);
     let leader = leader(&session);
@@ -91,8 +93,10 @@ fn look_ahead_after_seek_follows_recorded_actions() {
     put(&mut session, leader, "joe");
     session.advance(SECOND);
     session.seek(start);
-    let flights = quorum_view::stage::look_ahead(&session, 10_000).flights;
-    assert!(flights.iter().any(|flight| flight.label.contains("put")));
+    let flights = quorum_view::replication::ValueLabeller::new("name", true)
+        .labelled_look_ahead(&session, 10_000)
+        .flights;
+    assert!(flights.iter().any(|flight| flight.label.contains("joe")));
 }
 
 #[test]

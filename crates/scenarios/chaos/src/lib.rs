@@ -22,7 +22,6 @@ mod case;
 mod certainty;
 mod clients;
 mod data_dirs;
-mod deprecated;
 mod failure;
 mod faults;
 mod membership;
@@ -40,7 +39,6 @@ mod shrink;
 pub use campaign::{Campaign, CampaignResults, Finding};
 pub use case::Case;
 pub use certainty::CertaintyViolation;
-pub use deprecated::*;
 pub use failure::{Failure, Stuck};
 pub use play::{
     play, play_with_operator_errors, play_with_predicate, replay, replay_with_predicate,

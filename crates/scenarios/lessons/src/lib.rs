@@ -28,7 +28,6 @@
 mod archived_puzzles;
 mod check;
 mod decision;
-mod deprecated;
 mod explain_prompt;
 mod flakiness;
 mod from_script;
@@ -58,7 +57,6 @@ pub use check::{
     lint_edition_fallback,
 };
 pub use decision::{PlayedDecision, step_takeaways};
-pub use deprecated::*;
 pub use explain_prompt::{compare_translated_prompts, explain_prompts};
 pub use flakiness::find_flaky_puzzles;
 pub use from_script::{is_script, script_to_lesson_markdown};

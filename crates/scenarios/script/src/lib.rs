@@ -72,7 +72,6 @@ mod backup;
 mod block;
 mod block_view;
 mod comparison;
-mod deprecated;
 mod edition;
 mod election;
 mod error;
@@ -126,5 +125,3 @@ pub use syntax::{
 };
 #[doc(hidden)]
 pub use transcript::{Transcriber, Transcript, TranscriptError};
-
-pub use deprecated::*;

@@ -13,8 +13,6 @@ mod regex_dialects;
 mod sed;
 
 use crate::EXIT_USAGE;
-#[allow(deprecated)]
-pub use crate::deprecated::link_jq;
 pub use process::FilterProcess;
 use process::wrap_filter;
 pub use sed::InPlaceSed;

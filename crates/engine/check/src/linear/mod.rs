@@ -73,7 +73,6 @@ mod shrink;
 mod verdict;
 mod visited;
 
-pub use crate::deprecated::linear::*;
 pub(super) use key_group::{CheckError, KeyGroupHistory, LogOutcome};
 pub(super) use key_partition::KeyPartition;
 pub use verdict::{BUDGET, Contradiction, Verdict, check_linearizable};

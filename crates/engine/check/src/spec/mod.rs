@@ -14,7 +14,6 @@ mod compare;
 mod span;
 mod state;
 
-pub use crate::deprecated::spec::*;
 pub use compare::{Compare, Relation, Target};
 pub use span::Span;
 pub use state::{Record, RevisionBound, State};

@@ -14,7 +14,6 @@ mod kubectl;
 mod objects;
 mod timings;
 
-pub use crate::deprecated::kubernetes::*;
 pub use kubectl::{Kubectl, Resource};
 pub use objects::{NodeObject, Objects, PodObject, is_lease_key, pod_name, pod_number};
 pub use timings::Timings;

@@ -24,7 +24,6 @@ use quorum_cluster::{Address, OperationId, TraceEvent, TraceEventKind, World};
 use quorum_raft::{Event, Index, NodeId, Role, Term};
 use quorum_sim::SimTime;
 use std::ops::RangeInclusive;
-use std::sync::OnceLock;
 
 /// A member's Raft role or process state, as shown on the timeline.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
@@ -134,8 +133,6 @@ pub struct RunSummary {
     requests: Vec<Request>,
     latency_index: LatencyIndex,
     certain_entries: CertainEntries,
-    /// The leaderless intervals, computed lazily for the deprecated `vacancies` method.
-    pub(crate) vacancies: OnceLock<Vec<Outage>>,
     cut_links: Vec<(Address, Address)>,
     change_count: u64,
     /// Whether `finish_step` must update the member statuses, partitions, removals and outages, because the current
@@ -179,7 +176,6 @@ impl RunSummary {
             markers,
             partitions,
             removals,
-            vacancies: outages.clone().into(),
             outages,
             ..RunSummary::default()
         }
@@ -290,7 +286,6 @@ impl RunSummary {
         }
         let needs_interval_update = std::mem::take(&mut self.needs_interval_update);
         if needs_interval_update {
-            self.vacancies = OnceLock::new();
             self.update_member_statuses(at, world);
             self.count_voters(at, world);
             self.update_removals(at, world);

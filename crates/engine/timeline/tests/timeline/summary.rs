@@ -121,23 +121,6 @@ fn fork_truncates_summary() {
     assert!(markers.iter().all(|marker| marker.at.step <= middle.step));
 }
 
-#[test]
-#[expect(deprecated, reason = "tests the deprecated API")]
-fn deprecated_vacancies_report_leaderless_intervals() {
-    let mut session = session_with_faults(7);
-    let isolated = session.world().leader().unwrap().id();
-    session.act(Action::Crash { member: isolated }).unwrap();
-    session.advance(10_000);
-    let vacancies = session.summary().vacancies().to_vec();
-    assert_eq!(vacancies[0].from.step, 0);
-    assert!(vacancies[0].to.is_some());
-    assert_eq!(vacancies.last().unwrap().to, None);
-    session.advance(3_000_000);
-    let last = *session.summary().vacancies().last().unwrap();
-    assert_eq!(last.from, vacancies.last().unwrap().from);
-    assert!(last.to.is_some(), "a leader was elected");
-}
-
 /// Returns a session with a workload of 500 requests per second. The leader is isolated partway through, which leaves
 /// some requests pending.
 fn session_under_load() -> Session {

@@ -1,7 +1,5 @@
 //! Builds the log matrix: a grid of all members' Raft logs, aligned by index.
 
-pub use crate::deprecated::log::*;
-
 use crate::model::frame::{CellState, LogCell, LogMatrix, LogRow};
 use crate::model::member_names::Names;
 use crate::model::members::{
@@ -106,7 +104,6 @@ mod tests {
     use quorum_kv::LeaseGrantRequest;
 
     #[test]
-    #[expect(deprecated, reason = "covers released API")]
     fn lease_grant_cell_shows_remaining_ttl() {
         let (mut session, leader) = three_members();
         let grant = LeaseGrantRequest {
@@ -117,7 +114,7 @@ mod tests {
         session.advance(3_300_000);
         let label = |world: &World| {
             let last = last_index(world.leader().unwrap());
-            let matrix = log_matrix(world, last, last);
+            let matrix = build_matrix(world, (last, last), &Names::from_world(world));
             let labels = matrix.rows.iter().map(|row| row.cells[0].label.clone());
             let labels: Vec<String> = labels.collect();
             assert!(labels.iter().all(|label| *label == labels[0]), "{labels:?}");

@@ -15,7 +15,6 @@ use crate::model::members::{
     connected_groups, is_stale_leader, last_index, leader_node, main_cluster_leader,
     persisted_index, voters,
 };
-use crate::text::wording::thread_names::remember;
 use quorum_cluster::{Member, Server, World};
 use quorum_raft::quorum::majority;
 use quorum_raft::{Index, Role};
@@ -25,15 +24,8 @@ use quorum_words::tr;
 /// The maximum number of columns in the grid of members' Raft logs. The grid shows the latest indexes, one per column.
 pub const LOG_COLUMNS: u64 = 100;
 
-/// Builds the view model of the cluster at the playhead. Unlike [`Scene::frame`](crate::Scene::frame), this also stores
-/// the member names in a thread-local, which deprecated functions such as [`plain`](crate::plain) read.
+/// Builds the view model of the cluster at the playhead.
 pub fn frame(session: &Session) -> Frame {
-    let frame = build_frame(session);
-    remember(&frame.names);
-    frame
-}
-
-pub(crate) fn build_frame(session: &Session) -> Frame {
     build_frame_with_labeller(session, &default_label, &narrate(session))
 }
 

@@ -7,7 +7,7 @@ use crate::diagrams::timeline::{
 use crate::forms::commands::{self, CommandTarget, CommandView, Direction};
 use crate::model::frame::Frame;
 use crate::model::member_names::Names;
-use crate::scenes::frame_builder::build_frame;
+use crate::scenes::frame_builder::frame;
 use crate::text::recovery::discarded_writes;
 use quorum_cluster::OperationId;
 use quorum_sim::SimTime;
@@ -200,7 +200,7 @@ impl Scene for Session {
     }
 
     fn frame(&self) -> Frame {
-        build_frame(self)
+        frame(self)
     }
 
     fn names(&self) -> Names {
@@ -227,7 +227,6 @@ impl Scene for Session {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::text::wording::names;
     use quorum_cluster::{Action, Launch, WorldOptions};
     use quorum_raft::NodeId;
 
@@ -257,16 +256,5 @@ mod tests {
             groups: vec![ids.into()],
         };
         assert!(run.names().action_text(&cut).contains("infra1, blue"));
-    }
-
-    #[test]
-    #[expect(deprecated, reason = "programs use these functions")]
-    fn deprecated_functions_use_names_of_the_latest_frame() {
-        crate::frame(&session_with_renamed_member());
-        assert_eq!(names::member(NodeId(2)), "blue");
-        names::call(&["etcd-0".to_owned()]);
-        assert_eq!(names::names(&[NodeId(1), NodeId(2)]), "etcd-0, blue");
-        names::call(&[]);
-        assert_eq!(names::member(NodeId(1)), "infra1");
     }
 }

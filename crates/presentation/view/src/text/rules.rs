@@ -1,7 +1,5 @@
 //! Localized descriptions of Raft's rules and safety properties.
 
-pub use crate::deprecated::rules::*;
-
 use quorum_cluster::Property;
 use quorum_raft::rules::Rule;
 use quorum_words::{slug, tr_source};

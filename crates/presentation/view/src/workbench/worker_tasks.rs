@@ -1,8 +1,6 @@
 //! Long-running tasks for Web Workers and other background threads. Workers share no memory, so tasks and their results
 //! are passed as strings.
 
-pub use crate::deprecated::worker_tasks::*;
-
 use crate::workbench::search::SearchShard;
 use crate::workbench::what_if::WhatIf;
 use quorum_script::{Runner, Script};

@@ -67,20 +67,6 @@ fn invalid_submissions_report_the_reason() {
 }
 
 #[test]
-#[expect(deprecated, reason = "covers released API")]
-fn names_are_escaped_against_formula_injection() {
-    assert_eq!(
-        crate::escape_spreadsheet_cell("=HYPERLINK(1)"),
-        "'=HYPERLINK(1)"
-    );
-    assert_eq!(
-        crate::escape_spreadsheet_cell("  Ana\tMaria\n"),
-        "Ana Maria"
-    );
-    assert_eq!(crate::escape_spreadsheet_cell(&"x".repeat(1_000)).len(), 80);
-}
-
-#[test]
 fn old_submission_is_graded_with_its_own_edition() {
     let mut old = parse(LESSON);
     old.script.start.options.edition = 0;

@@ -8,7 +8,6 @@ mod log;
 mod tests;
 mod values;
 
-pub use crate::deprecated::replication::*;
 pub use crate::facts::quorum_meter::{MeterState, MeterSubject, QuorumMeter, Tally};
 pub use crate::facts::shown_key::ShownKey;
 pub use crate::facts::sides::{PartitionSide, SideState};

@@ -21,7 +21,6 @@ mod svg_export;
 #[cfg(test)]
 mod tests;
 
-pub use crate::deprecated::sequence::*;
 #[doc(hidden)]
 pub use figure::{Figure, FigureKind};
 #[doc(hidden)]
@@ -30,7 +29,6 @@ pub use fit::fitted_window;
 pub use plot::MAX_LANE_NAME_CHARS;
 pub use plot::{GUTTER_WIDTH, Plot, TimeWindow};
 pub use svg_export::svg;
-pub(crate) use svg_export::term_colour;
 
 use crate::diagrams::stage::geometry::{Point, distance_to_segment};
 use crate::model::enum_table::enum_table;

@@ -1,7 +1,5 @@
 //! ARIA labels that describe the stage (cluster diagram), its members and its partition lines to screen readers.
 
-pub use crate::deprecated::aria_labels::*;
-
 use super::side_letters::side_letters;
 use crate::model::frame::{BallotView, LossView, MemberView, RoleView, Vitals};
 use crate::model::member_names::Names;

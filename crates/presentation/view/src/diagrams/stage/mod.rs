@@ -17,6 +17,5 @@ pub mod playground_layout;
 #[doc(hidden)]
 pub mod side_letters;
 
-pub use crate::deprecated::stage::*;
 pub use look_ahead::LookAhead;
 pub use partition_draft::CutDraft;

@@ -138,28 +138,15 @@ mod tests {
     }
 
     #[test]
-    #[expect(deprecated, reason = "covers released API")]
     fn learners_do_not_count_towards_group_sizes() {
         let mut draft = CutDraft::initial(&ids(1..=6), &ids([1]), &[ids(1..=6)]);
         assert_eq!(draft.sides(), [ids([1, 4, 5, 6]), ids([2, 3])]);
         assert_eq!(draft.voter_counts(), [3, 2]);
-        draft.cycle_group(NodeId(1));
+        draft.move_member(NodeId(1), Some(NodeId(2)));
         assert_eq!(draft.voter_counts(), [3, 2]);
     }
 
     #[test]
-    #[expect(deprecated, reason = "covers released API")]
-    fn member_cycles_through_the_groups() {
-        let mut draft = proposed(5);
-        draft.cycle_group(NodeId(1));
-        draft.cycle_group(NodeId(5));
-        assert_eq!(draft.sides(), [ids([1, 3, 4]), ids([2, 5])]);
-        draft.cycle_group(NodeId(5));
-        assert_eq!(draft.sides(), [ids([1, 3, 4, 5]), ids([2])]);
-    }
-
-    #[test]
-    #[expect(deprecated, reason = "covers released API")]
     fn cut_links_follow_the_chosen_direction() {
         let mut draft = proposed(3);
         let ends = |links: Vec<(Address, Address)>| {
@@ -176,20 +163,8 @@ mod tests {
         assert_eq!(ends(draft.links_to_cut(Direction::There)), [(2, 1), (3, 1)]);
         assert_eq!(ends(draft.links_to_cut(Direction::Back)), [(1, 2), (1, 3)]);
         assert_eq!(draft.links_to_cut(Direction::Both).len(), 4);
-        draft.cycle_group(NodeId(1));
+        draft.move_member(NodeId(1), Some(NodeId(2)));
         assert!(draft.links_to_cut(Direction::Both).is_empty());
-    }
-
-    #[test]
-    #[expect(deprecated, reason = "covers released API")]
-    fn there_can_be_as_many_groups_as_members() {
-        let mut draft = proposed(5);
-        draft.set_group_count(99);
-        assert_eq!(draft.voter_counts(), [3, 2, 0, 0, 0]);
-        draft.cycle_group(NodeId(1));
-        assert_eq!(draft.sides(), [ids([3, 4, 5]), ids([2]), ids([1])]);
-        draft.set_group_count(0);
-        assert_eq!(draft.voter_counts(), [3, 2]);
     }
 
     #[test]

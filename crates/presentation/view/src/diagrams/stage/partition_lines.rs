@@ -1,8 +1,6 @@
 //! The geometry of network partitions: the lines ("cuts") drawn between their sides, and the pointer strokes with which
 //! the user draws or moves those lines.
 
-pub use crate::deprecated::partition_lines::*;
-
 use super::geometry::{Point, StageLayout, format_coord};
 use crate::model::frame::LinkView;
 use quorum_base::SharedSort;

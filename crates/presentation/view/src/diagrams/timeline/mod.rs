@@ -8,7 +8,6 @@ mod requests;
 mod text;
 mod window;
 
-pub use crate::deprecated::timeline::*;
 pub(crate) use outages::OutageLabelsFn;
 pub use outages::{OutageView, outage_summary};
 pub use requests::{RequestMark, is_time_dependent};
@@ -55,11 +54,6 @@ pub struct TimelineView {
     pub cuts: Vec<(u32, u32)>,
     /// The periods in which the cluster was unavailable for writes.
     pub outages: Vec<OutageView>,
-    /// The periods without a leader.
-    #[deprecated(
-        note = "use `outages`: with a leader, too, there are times in which nobody can write"
-    )]
-    pub vacancies: Vec<OutageView>,
     /// Whether the timeline shows marks for request latencies. They are hidden if the run has too few client requests.
     pub has_marks: bool,
     /// The latency marks of client requests.
@@ -201,7 +195,7 @@ pub fn lay_out(
         requests: requests::request_marks(summary, window, width, end),
         axis: axis_labels(window, width),
         lanes,
-        ..crate::deprecated::timeline::with_vacancies(summary, window, width)
+        ..TimelineView::default()
     }
 }
 

@@ -5,7 +5,6 @@ mod scenarios;
 #[cfg(test)]
 mod tests;
 
-pub use crate::deprecated::certainty::*;
 pub use scenarios::{FailureScenario, SurvivalCount, scenario_actions};
 
 use crate::explanations::inspector::why::{EntryHistory, entry_history_until_response};

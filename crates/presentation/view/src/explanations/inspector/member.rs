@@ -1,7 +1,5 @@
 //! View model of the inspector's member page: summaries of the Raft log, and the disk contents of a stopped member.
 
-pub use crate::deprecated::member::*;
-
 use crate::model::frame::KeyView;
 use crate::text::wording::labels::{lossy_text, preview_value};
 use crate::text::wording::names::format_index_range;

@@ -31,7 +31,6 @@ mod subjects;
 #[cfg(test)]
 mod tests;
 
-pub use crate::deprecated::narrator::*;
 pub use crate::text::course::LessonLink;
 pub use answer::{Answer, QuorumOverlap, answer};
 pub(crate) use reading::READING_US;

@@ -6,8 +6,6 @@ mod status_line;
 pub(crate) use keepalive::{has_component_end, is_keepalive_packet};
 pub(crate) use status_line::DemoClaim;
 
-pub use crate::deprecated::kubernetes::*;
-
 use crate::facts::client::RESPONSE_VISIBLE_US;
 use quorum_cluster::kubernetes::{Controllers, KubernetesStatus, Timings, Worker};
 use quorum_cluster::{

@@ -6,7 +6,6 @@ mod command;
 mod number_input;
 mod parameters;
 
-pub use crate::deprecated::commands::*;
 pub use crate::model::member_moves::move_member_action;
 pub use command::Command;
 pub use number_input::{NumberError, NumberSpec, Unit, parse_number};

@@ -7,8 +7,6 @@ mod presets;
 mod tests;
 mod warnings;
 
-#[expect(deprecated, reason = "released names, for programs that use them")]
-pub use crate::deprecated::settings::*;
 use crate::forms::commands::{NumberError, NumberSpec, Unit, parse_number};
 pub use kubeadm::{launch_cluster as set_up_by_kubeadm, run_kubeadm_startup};
 pub use members_and_seed::{parse_members, parse_seed};

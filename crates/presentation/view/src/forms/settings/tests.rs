@@ -5,12 +5,15 @@ use quorum_timeline::Session;
 use quorum_words::tr;
 
 /// Returns whether `options` trigger the warning `key`, by searching for the longest literal part of its template.
-#[expect(deprecated, reason = "covers released API")]
 fn has_warning(options: &WorldOptions, key: Key) -> bool {
     let pieces = tr(key).split(['{', '}']);
     let longest = pieces.max_by_key(|piece| piece.len()).unwrap_or_default();
     assert!(longest.len() > 12, "{longest}");
     warnings(options).iter().any(|text| text.contains(longest))
+}
+
+fn warnings(options: &WorldOptions) -> Vec<String> {
+    warnings_with_latencies(options, &OneWayLatencies::uniform(options))
 }
 
 fn options_with(change: impl FnOnce(&mut WorldOptions)) -> WorldOptions {
@@ -20,7 +23,6 @@ fn options_with(change: impl FnOnce(&mut WorldOptions)) -> WorldOptions {
 }
 
 #[test]
-#[expect(deprecated, reason = "covers released API")]
 fn every_preset_is_valid_and_gives_no_warning() {
     for preset in Preset::ALL {
         let options = preset.options();
@@ -146,7 +148,6 @@ fn warns_of_late_or_lost_heartbeats_and_narrow_timeouts() {
 }
 
 #[test]
-#[expect(deprecated, reason = "covers released API")]
 fn warns_of_short_client_timeout_and_risky_options() {
     let hasty = options_with(|options| options.client_timeout_us = 20_000);
     assert!(has_warning(&hasty, key!("warn.client-timeout")));
@@ -164,7 +165,6 @@ fn warns_of_short_client_timeout_and_risky_options() {
 }
 
 #[test]
-#[expect(deprecated, reason = "covers released API")]
 fn warning_names_the_disabled_rule() {
     let rules = WorldOptions::default().raft.rules;
     let options = options_with(|options| options.raft.rules = rules.without(Rule::CommitOwnTerm));

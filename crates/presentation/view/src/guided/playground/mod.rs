@@ -11,7 +11,6 @@ mod tests;
 mod tour;
 pub(crate) mod track_segments;
 
-pub use crate::deprecated::playground::*;
 pub use crate::facts::reads::ReadResult;
 pub use crate::requests::client_cards::{
     CLIENT_IDS, ClientCard, ClientSettings, MAX_VALUE_CHARS, failover_target,
@@ -83,7 +82,7 @@ pub fn new_paper_cluster(members: usize) -> Session {
 pub fn supports_session(session: &Session) -> bool {
     let (world, frame) = (
         session.world(),
-        crate::scenes::frame_builder::build_frame(session),
+        crate::scenes::frame_builder::frame(session),
     );
     let size = session.options().members;
     let ids: Vec<NodeId> = (1..=size as u64).map(NodeId).collect();

@@ -20,7 +20,6 @@ mod paper;
 mod problem;
 mod review;
 
-pub use crate::deprecated::scenarios::*;
 #[doc(hidden)]
 pub use crate::facts::heartbeat_steps::HeartbeatSteps;
 #[doc(hidden)]

@@ -4,7 +4,6 @@ mod request;
 mod rows;
 mod write_states;
 
-pub use crate::deprecated::request_form::*;
 pub use request::{Verb, choose_client, request};
 pub use rows::RequestRow;
 pub(crate) use rows::recent_operations;

@@ -10,7 +10,6 @@ mod own_state;
 #[cfg(test)]
 mod tests;
 
-pub use crate::deprecated::knowledge::*;
 pub use inbox_history::InboxHistory;
 pub use message::{ReceivedMessage, TermColorText};
 pub use navigation::{seek_member_event, vote_timeline_position};

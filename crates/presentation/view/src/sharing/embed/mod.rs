@@ -3,7 +3,6 @@
 mod markdown;
 mod poster;
 
-pub use crate::deprecated::embed::*;
 #[doc(hidden)]
 pub use markdown::markdown_image;
 pub(crate) use markdown::{escape_text, escape_url};

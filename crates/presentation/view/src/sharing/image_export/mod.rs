@@ -13,7 +13,6 @@ mod svg;
 #[doc(hidden)]
 pub use crate::text::text_layout;
 
-pub use crate::deprecated::image_export::*;
 pub use storyboard::{TimeRange, caption, notable_event_positions, storyboard_times};
 pub use svg::{BoundingBox, StoryboardPanel, SvgFragment, single_image_svg, storyboard_svg};
 #[doc(hidden)]

@@ -1,6 +1,5 @@
 //! Translates the engine's messages, such as errors and safety violations, into the current UI language.
 
-use super::thread_names::known;
 use crate::model::member_names::Names;
 use quorum_base::{Localize, Phrase, Value};
 use quorum_raft::NodeId;
@@ -15,7 +14,7 @@ pub trait Wording {
 
 impl<T: Localize + ?Sized> Wording for T {
     fn wording(&self) -> String {
-        known().localize(self)
+        self.phrase().render(&translated_template)
     }
 }
 

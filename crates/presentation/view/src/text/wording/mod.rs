@@ -20,6 +20,5 @@ pub(crate) mod labels;
 pub mod names;
 pub(crate) mod spans;
 pub(crate) mod text_width;
-pub(crate) mod thread_names;
 
 pub use engine_messages::Wording;

@@ -1,7 +1,5 @@
 //! Formatting of member names, roles, times and numbers for the UI.
 
-pub use crate::deprecated::names::*;
-
 use crate::model::frame::{OutcomeView, RoleView};
 use quorum_base::CollectByInsert;
 use quorum_raft::{Index, NodeId, Term};
@@ -121,7 +119,6 @@ mod tests {
     }
 
     #[test]
-    #[expect(deprecated, reason = "covers released API")]
     fn monograms_in_a_cluster_are_distinct() {
         for (names, expected) in [
             (["infra1-eu-2", "infra2-eu-2"], ["1", "2"]),
@@ -129,17 +126,15 @@ mod tests {
             (["ip-10-0-1-12.ec2", "ip-10-0-2-45.ec2"], ["12", "45"]),
             (["blue", "etcd-0"], ["B", "0"]),
         ] {
-            assert_eq!(monograms(&names), expected);
+            assert_eq!(ascii_monograms(&names), expected);
         }
-        assert_eq!(monograms(&[]), [""; 0]);
+        assert_eq!(ascii_monograms(&[]), [""; 0]);
     }
 
     #[test]
-    #[expect(deprecated, reason = "covers released API")]
     fn monogram_is_the_number_or_initial_of_the_name() {
-        assert_eq!(monograms(&["ágata", "bia"]), ["Á", "B"]);
         assert_eq!(ascii_monograms(&["ágata", "bia"]), ["á", "B"]);
-        let actual = ["infra3", "infra2-tokyo-b", "etcd-0", "newcomer", ""].map(monogram);
+        let actual = ["infra3", "infra2-tokyo-b", "etcd-0", "newcomer", ""].map(ascii_monogram);
         assert_eq!(actual, ["3", "2", "0", "N", ""]);
     }
 }

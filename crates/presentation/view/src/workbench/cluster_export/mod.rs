@@ -10,7 +10,6 @@ mod shell_script;
 #[cfg(test)]
 mod tests;
 
-pub use crate::deprecated::cluster_export::*;
 pub(super) use files::command_line;
 
 use quorum_cluster::{Action, ClientSubcommand, EtcdVersion, Member, World, member_flags};

@@ -5,7 +5,6 @@
 
 mod zones;
 
-pub use crate::deprecated::planner::*;
 pub use zones::{MAX_ZONES, ZoneLoss, isolated_zone_cluster_with_version, zone_losses};
 
 use crate::diagrams::quorum_table::QuorumSize;
@@ -334,9 +333,8 @@ mod tests {
     }
 
     #[test]
-    #[expect(deprecated, reason = "covers released API")]
     fn split_cluster_has_leader_exactly_when_predicted() {
-        assert!(partitioned_cluster(&[0]).is_err());
+        assert!(partitioned_cluster_with_version(&[0], EtcdVersion::default()).is_err());
         for members in 1..=MAX_CLUSTER_SIZE {
             let unsplit = NetworkSplit {
                 sides: vec![members],
@@ -345,7 +343,8 @@ mod tests {
             };
             let shapes = [vec![unsplit], splits(members, 2), splits(members, 3)];
             for split in shapes.into_iter().flatten() {
-                let mut session = partitioned_cluster(&split.sides).unwrap();
+                let mut session =
+                    partitioned_cluster_with_version(&split.sides, EtcdVersion::default()).unwrap();
                 let leader = session.world().leader().unwrap().id();
                 let vitals = crate::frame(&session).vitals;
                 assert_eq!(vitals.leader, Some(leader));

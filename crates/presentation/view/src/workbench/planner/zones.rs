@@ -85,14 +85,17 @@ mod tests {
     }
 
     #[test]
-    #[expect(deprecated, reason = "covers released API")]
     fn zone_loss_leaves_leader_exactly_when_predicted() {
         for members in 2..=7 {
             for count in 2..=MAX_ZONES {
                 for zone in zone_losses(members, count) {
-                    let mut session =
-                        crate::workbench::planner::isolated_zone_cluster(members, count, zone.zone)
-                            .unwrap();
+                    let mut session = isolated_zone_cluster_with_version(
+                        members,
+                        count,
+                        zone.zone,
+                        EtcdVersion::default(),
+                    )
+                    .unwrap();
                     session.advance(3_000_000);
                     let has_leader = crate::frame(&session).vitals.leader.is_some();
                     // If neither side has a quorum, the old leader has stepped down.
@@ -101,7 +104,11 @@ mod tests {
                 }
             }
         }
-        assert!(crate::workbench::planner::isolated_zone_cluster(3, 1, Zone::A).is_none());
-        assert!(crate::workbench::planner::isolated_zone_cluster(0, 3, Zone::A).is_none());
+        assert!(
+            isolated_zone_cluster_with_version(3, 1, Zone::A, EtcdVersion::default()).is_none()
+        );
+        assert!(
+            isolated_zone_cluster_with_version(0, 3, Zone::A, EtcdVersion::default()).is_none()
+        );
     }
 }

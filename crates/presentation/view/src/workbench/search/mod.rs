@@ -5,7 +5,6 @@ mod shard;
 #[cfg(test)]
 mod tests;
 
-pub use crate::deprecated::search::*;
 pub use shard::{LOST_WRITE_CONDITION, MAX_RUNS, SearchQuery, SearchShard, ShardReport};
 
 use crate::model::member_names::Names;

@@ -11,7 +11,6 @@ mod request_latency;
 #[cfg(test)]
 mod tests;
 
-pub use crate::deprecated::topology::*;
 pub use failure_domain::{FailureDomain, failure_domains};
 pub use placement::{
     Arrangement, Placement, PlacementChange, PlacementError, RegionPair, advised_timers,

@@ -5,7 +5,6 @@ mod member_map;
 mod metrics;
 mod replay;
 
-pub use crate::deprecated::what_if::*;
 pub use metrics::Metric;
 
 use crate::explanations::inspector::checks::{self, ViolatedProperty};

@@ -86,15 +86,15 @@ impl StageLayout {
 
 #[cfg(test)]
 mod tests {
+    use super::super::tests::member_areas;
     use super::*;
     use quorum_raft::NodeId;
 
     const CARD_SIZE: (f64, f64) = (66.0, 18.0);
 
-    #[expect(deprecated, reason = "covers released API")]
     fn layout() -> StageLayout {
         let ids: Vec<NodeId> = (1..=5).map(NodeId).collect();
-        StageLayout::of_lesson(&ids, 700.0, 460.0)
+        StageLayout::with_large_members(&ids, (700.0, 460.0), &[])
     }
 
     fn trajectory(layout: &StageLayout, from: u64, to: u64, sent: u64) -> Trajectory {
@@ -107,16 +107,17 @@ mod tests {
     }
 
     #[test]
-    #[expect(deprecated, reason = "covers released API")]
     fn label_is_shown_only_between_members() {
         let layout = layout();
         let path = trajectory(&layout, 1, 3, 0);
-        let (from, until) = layout.label_visible_interval(&path, &[], &[]).unwrap();
+        let (from, until) = layout
+            .label_times_avoiding(&path, &[], &member_areas(&layout))
+            .unwrap();
         let is_mid_flight = from > 100 && until < 900 && until - from > 300;
         assert!(is_mid_flight, "{from} {until}");
         for time in from..=until {
             let label = Rect::around(path.at(time).unwrap(), CARD_SIZE.0, CARD_SIZE.1);
-            for taken in layout.obstacles(&[]) {
+            for taken in member_areas(&layout) {
                 // The label moves by a few pixels between two samples.
                 assert!(taken.overlap(&label) < 120.0, "{time}");
             }
@@ -124,13 +125,12 @@ mod tests {
     }
 
     #[test]
-    #[expect(deprecated, reason = "covers released API")]
     fn no_label_covers_another() {
         let layout = layout();
         let mut flights: Vec<(Trajectory, Option<LabelInterval>)> = Vec::new();
         for to in [2, 3, 4, 5] {
             let path = trajectory(&layout, 1, to, 0);
-            let shown = layout.label_visible_interval(&path, &flights, &[]);
+            let shown = layout.label_times_avoiding(&path, &flights, &member_areas(&layout));
             flights.push((path, shown));
         }
         let shown = |now: u64| {
@@ -155,13 +155,15 @@ mod tests {
     }
 
     #[test]
-    #[expect(deprecated, reason = "covers released API")]
     fn a_label_that_would_only_flicker_is_not_shown() {
         let layout = layout();
         let near = Trajectory {
             to: (layout.member(NodeId(1)).unwrap().at.moved(30.0, 0.0), 1_000),
             ..trajectory(&layout, 1, 3, 0)
         };
-        assert_eq!(layout.label_visible_interval(&near, &[], &[]), None);
+        assert_eq!(
+            layout.label_times_avoiding(&near, &[], &member_areas(&layout)),
+            None
+        );
     }
 }

@@ -11,7 +11,6 @@ mod layout;
 mod markers;
 pub(crate) mod placement;
 
-pub use crate::deprecated::geometry::*;
 pub use kubernetes::{KubernetesLayout, POD_SIZE};
 pub use label_timing::{LabelInterval, Trajectory};
 pub use large_members::{MemberMetrics, QuorumMeterSize, fits_full_client_cards};

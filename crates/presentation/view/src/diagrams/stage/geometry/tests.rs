@@ -1,11 +1,16 @@
 //! Stage geometry tests, mainly that nothing overlaps or leaves the stage at any size.
-#![allow(deprecated, reason = "covers released API")]
 
 use super::*;
 use quorum_raft::NodeId;
 
 fn ids(count: usize) -> Vec<NodeId> {
     (1..=count as u64).map(NodeId).collect()
+}
+
+pub(super) fn member_areas(layout: &StageLayout) -> Vec<Rect> {
+    let size = 2.0 * layout.outer_radius();
+    let members = layout.members.iter();
+    members.map(|it| Rect::around(it.at, size, size)).collect()
 }
 
 /// The stage sizes that the design targets, in pixels.
@@ -18,72 +23,17 @@ const STAGE_SIZES: [(f64, f64); 5] = [
 ];
 
 #[test]
-fn one_to_nine_members_are_legible_at_every_size() {
-    for (width, height) in STAGE_SIZES {
-        for count in 1..=9 {
-            let layout = StageLayout::new(&ids(count), width, height);
-            assert!(
-                layout.fits_cleanly() && layout.radius >= 18.0,
-                "{count} members on {width}×{height}: radius {}",
-                layout.radius
-            );
-        }
-    }
-}
-
-#[test]
-fn corner_controls_cover_no_member() {
-    let small = [(360.0, 480.0), (620.0, 390.0), (430.0, 240.0)];
-    for (width, height) in STAGE_SIZES.into_iter().chain(small) {
-        for count in 1..=25 {
-            let layout = StageLayout::new(&ids(count), width, height);
-            for member in &layout.members {
-                let (at, reach) = (member.at, layout.timer_radius());
-                let between = at.x - reach >= 240.0 && at.x + reach <= width - 240.0;
-                assert!(
-                    between || at.y - reach >= 50.0,
-                    "{count} members on {width}×{height}: {at:?}"
-                );
-            }
-        }
-    }
-}
-
-#[test]
-fn members_are_large_enough_to_tap_in_a_lesson_on_a_phone() {
-    for count in 1..=6 {
-        let layout = StageLayout::of_lesson(&ids(count), 390.0, 190.0);
-        assert!(layout.fits_cleanly() && layout.radius >= 18.0, "{count}");
-    }
-}
-
-#[test]
-fn ten_to_25_members_are_legible_and_names_thin_out() {
-    for (width, height) in STAGE_SIZES {
-        let mut before = usize::MAX;
-        for count in [10, 13, 17, 21, 25] {
-            let layout = StageLayout::new(&ids(count), width, height);
-            assert!(
-                layout.fits_cleanly() && layout.radius >= 10.0,
-                "{count} members on {width}×{height}: radius {}",
-                layout.radius
-            );
-            let named = |m: &&MemberPlace| m.label != LabelPlace::Hidden;
-            let names = layout.members.iter().filter(named).count();
-            assert!(names <= before.max(count), "{names} names");
-            before = names;
-        }
-    }
-}
-
-#[test]
 fn box_stays_on_the_stage_and_off_its_member() {
     for (width, height) in STAGE_SIZES {
         for count in [1, 3, 5, 9, 25] {
-            let layout = StageLayout::new(&ids(count), width, height);
+            let layout = StageLayout::with_large_members(&ids(count), (width, height), &[]);
             for member in &layout.members {
                 let size = (210.0, 64.0);
-                let at = layout.box_beside((member.at, layout.outer_radius()), size, &[]);
+                let at = layout.place_box_avoiding(
+                    (member.at, layout.outer_radius()),
+                    size,
+                    &member_areas(&layout),
+                );
                 let area = Rect::around(at, size.0, size.1);
                 let case = format!("{count} on {width}×{height}");
                 assert!(layout.stage_rect().contains_rect(&area), "{case}");
@@ -95,35 +45,10 @@ fn box_stays_on_the_stage_and_off_its_member() {
 }
 
 #[test]
-fn the_label_of_a_line_lies_beside_it() {
-    for (width, height) in STAGE_SIZES {
-        for count in [2, 3, 5, 7, 9] {
-            let layout = StageLayout::new(&ids(count), width, height);
-            let case = format!("{count} on {width}×{height}");
-            for ends in [
-                [(0.0, height / 2.0), (width, height / 2.0)],
-                [(width / 2.0, 0.0), (width / 2.0, height)],
-                [(width / 3.0, 40.0), (width, height - 20.0)],
-            ] {
-                let [from, to] = ends.map(|(x, y)| Point::new(x, y));
-                let sample = |i| from.lerp(to, f64::from(i) / 100.0);
-                let line: Vec<Point> = (0..=100u32).map(sample).collect();
-                let at = layout.label_beside(&line, (170.0, 18.0), &[]);
-                let area = Rect::around(at, 170.0, 18.0);
-                assert!(layout.stage_rect().contains_rect(&area), "{case}");
-                let touches = |point: &Point| area.overlap(&Rect::around(*point, 1.0, 1.0)) > 0.0;
-                let is_touched = line.iter().any(touches);
-                assert!(!is_touched, "{case}: {from:?} to {to:?}, {at:?}");
-            }
-        }
-    }
-}
-
-#[test]
 fn marker_labels_cover_neither_members_nor_each_other() {
     for (width, height) in STAGE_SIZES {
         for count in [3, 5, 7, 9] {
-            let layout = StageLayout::new(&ids(count), width, height);
+            let layout = StageLayout::with_large_members(&ids(count), (width, height), &[]);
             // Put a marker halfway along each link from the first member, where a partition line would cross it.
             let first = layout.members[0].at;
             let others = layout.members[1..].iter();
@@ -133,7 +58,7 @@ fn marker_labels_cover_neither_members_nor_each_other() {
                 side: LabelSide::Left,
             };
             let marks: Vec<StageMarker> = others.map(mark).collect();
-            let sides = layout.marker_label_sides(&marks, &[]);
+            let sides = layout.marker_sides_avoiding(&marks, member_areas(&layout));
             let names = marks.iter().zip(&sides).filter_map(|(mark, side)| {
                 let off = match (*side)? {
                     LabelSide::Left => -LABEL_OFFSET_PX - 30.0,
@@ -159,7 +84,7 @@ fn marker_labels_cover_neither_members_nor_each_other() {
 
 #[test]
 fn marker_label_flips_or_hides_without_space() {
-    let layout = StageLayout::new(&ids(1), 800.0, 400.0);
+    let layout = StageLayout::with_large_members(&ids(1), (800.0, 400.0), &[]);
     let mark = |x: f64, y: f64| StageMarker {
         at: Point::new(x, y),
         name: 60.0,
@@ -168,7 +93,7 @@ fn marker_label_flips_or_hides_without_space() {
     // The first marker is only 50 pixels from the left edge. The second has the edge on its left, and the first
     // marker's label on its right. Nothing obstructs the third.
     let marks = [mark(50.0, 300.0), mark(50.0, 309.0), mark(200.0, 300.0)];
-    let sides = layout.marker_label_sides(&marks, &[]);
+    let sides = layout.marker_sides_avoiding(&marks, member_areas(&layout));
     assert_eq!(sides, [Some(LabelSide::Right), None, Some(LabelSide::Left)]);
     let nameless = StageMarker {
         name: 0.0,
@@ -182,21 +107,14 @@ fn marker_label_flips_or_hides_without_space() {
         },
     ];
     assert_eq!(
-        layout.marker_label_sides(&taken, &[])[1],
+        layout.marker_sides_avoiding(&taken, member_areas(&layout))[1],
         Some(LabelSide::Left)
     );
 }
 
 #[test]
-fn five_members_on_a_desktop_are_full_size_with_labels_below() {
-    let layout = StageLayout::new(&ids(5), 1096.0, 420.0);
-    assert!(layout.radius >= 30.0);
-    assert!(layout.members.iter().all(|m| m.label == LabelPlace::Below));
-}
-
-#[test]
 fn the_first_member_is_on_top_and_the_others_follow_clockwise() {
-    let layout = StageLayout::new(&ids(4), 800.0, 500.0);
+    let layout = StageLayout::with_large_members(&ids(4), (800.0, 500.0), &[]);
     let at: Vec<Point> = layout.members.iter().map(|m| m.at).collect();
     assert!(at[0].y < at[1].y && at[1].y < at[2].y);
     assert!(at[1].x > at[0].x && at[3].x < at[0].x);
@@ -204,42 +122,9 @@ fn the_first_member_is_on_top_and_the_others_follow_clockwise() {
 
 #[test]
 fn single_member_is_centred() {
-    let layout = StageLayout::new(&ids(1), 800.0, 400.0);
+    let layout = StageLayout::with_large_members(&ids(1), (800.0, 400.0), &[]);
     assert_eq!(layout.members[0].at.x, 400.0);
     assert!((layout.members[0].at.y - 200.0).abs() < 30.0);
-}
-
-#[test]
-fn cards_of_clients_stay_on_the_stage_and_off_the_members() {
-    for (width, height) in STAGE_SIZES {
-        for count in 1..=9 {
-            let layout = StageLayout::new(&ids(count), width, height);
-            let case = format!("{count} on {width}×{height}");
-            for card in layout.place_clients(&[NodeId(1), NodeId(count as u64)]) {
-                let area = Rect::around(card, CLIENT_CARD_SIZE.0, CLIENT_CARD_SIZE.1);
-                assert!(layout.stage_rect().contains_rect(&area), "{case}");
-                for member in &layout.members {
-                    let circle = Rect::around(member.at, 20.0, 20.0);
-                    assert_eq!(area.overlap(&circle), 0.0, "{case}");
-                }
-                // The controls are in the upper corners.
-                let aside = area.left < 240.0 || area.right > width - 240.0;
-                assert!(!aside || area.top >= 50.0, "{case}: {area:?}");
-            }
-        }
-    }
-}
-
-#[test]
-fn client_cards_avoid_the_link_between_two_members() {
-    for (width, height) in [(390.0, 288.0), (918.0, 461.0)] {
-        let layout = StageLayout::of_lesson(&ids(2), width, height);
-        let middle = layout.members[0].at.lerp(layout.members[1].at, 0.5);
-        for card in layout.place_clients(&[NodeId(1); 3]) {
-            let area = Rect::around(card, CLIENT_CARD_SIZE.0, CLIENT_CARD_SIZE.1);
-            assert!(!area.has_point(middle), "{width}×{height}: {area:?}");
-        }
-    }
 }
 
 #[test]

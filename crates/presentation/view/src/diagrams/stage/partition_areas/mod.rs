@@ -14,7 +14,6 @@ pub(crate) mod position_search;
 #[cfg(test)]
 mod tests;
 
-pub use crate::deprecated::partition_areas::*;
 #[doc(hidden)]
 pub use client_cards::ClientCardSize;
 pub(crate) use division::contains_point;

@@ -1,6 +1,6 @@
 //! Tests of the regions, meters and labels at common stage sizes.
 
-use super::position_search::{contains_box, total_overlap};
+use super::position_search::total_overlap;
 use super::*;
 use crate::diagrams::stage::playground_layout;
 
@@ -38,7 +38,6 @@ fn meter_overlap(layout: &StageLayout, cards: &[ClientRectAndEndpoint], meter: P
 }
 
 #[test]
-#[expect(deprecated, reason = "covers released API")]
 fn members_are_readable_and_the_meter_covers_none_of_them() {
     for_each_layout(|layout, cards| {
         assert!(layout.radius >= 16.0, "{layout:?}");
@@ -46,7 +45,7 @@ fn members_are_readable_and_the_meter_covers_none_of_them() {
             cuts,
             side_areas: regions,
             ..
-        } = layout_partition(layout, &[], cards, &[]);
+        } = playground_layout::layout_partition_avoiding(layout, &[], cards, &[]);
         let overlap = meter_overlap(layout, cards, regions[0].quorum_meter_centre.unwrap());
         assert_eq!((cuts.len(), overlap), (0, 0.0), "{layout:?}");
     });
@@ -62,7 +61,6 @@ fn a_single_member_has_room_for_a_pod_phase() {
 }
 
 #[test]
-#[expect(deprecated, reason = "covers released API")]
 fn both_sides_of_five_members_have_a_label_and_a_free_meter() {
     for_each_layout(|layout, cards| {
         if layout.members.len() != 5 {
@@ -70,7 +68,14 @@ fn both_sides_of_five_members_have_a_label_and_a_free_meter() {
         }
         for minority in [[2, 3], [4, 5]] {
             let (minority, majority) = (1..=5).map(NodeId).partition(|id| minority.contains(&id.0));
-            for region in layout_partition(layout, &[majority, minority], cards, &[]).side_areas {
+            for region in playground_layout::layout_partition_avoiding(
+                layout,
+                &[majority, minority],
+                cards,
+                &[],
+            )
+            .side_areas
+            {
                 let meter = region.quorum_meter_centre.unwrap();
                 assert!(region.label_placement.is_some(), "{layout:?}");
                 assert!(contains_point(&region.polygons, meter), "{layout:?}");
@@ -95,35 +100,6 @@ fn meters_of_three_sides_cover_nothing() {
         assert!(meters.contains(&count), "{count} meters at {size:?}");
         for area in &meters_and_labels[..count] {
             assert_eq!(total_overlap(area, members), 0.0, "{size:?}");
-        }
-    }
-}
-
-#[test]
-#[expect(deprecated, reason = "covers released API")]
-fn isolated_members_client_stays_on_its_side_and_off_the_meter() {
-    const CARD_SIZE: (f64, f64) = (108.0, 36.0);
-    let ids: Vec<NodeId> = (1..=5).map(NodeId).collect();
-    for size in [(510.0, 530.0), (600.0, 480.0), (900.0, 600.0)] {
-        let layout = StageLayout::with_large_members(&ids, size, &[]);
-        for isolated in &ids {
-            let (minority, majority) = ids.iter().partition(|id| *id == isolated);
-            let division = layout_partition(&layout, &[majority, minority], &[], &[]);
-            let region = &division.side_areas[1];
-            let card = |counting| {
-                division.place_client_cards(&layout, &[*isolated], counting, CARD_SIZE)[0]
-            };
-            let is_inside = contains_box(&region.polygons, card(&[]), CARD_SIZE);
-            assert!(is_inside, "{size:?} {isolated}");
-
-            let (at, meter) = (card(&ids), layout.quorum_meter_size(1));
-            let meter = Rect::around(
-                region.quorum_meter_centre.unwrap(),
-                meter.width,
-                meter.height,
-            );
-            let overlap = Rect::around(at, CARD_SIZE.0, CARD_SIZE.1).overlap(&meter);
-            assert_eq!(overlap, 0.0, "{size:?} {isolated}");
         }
     }
 }

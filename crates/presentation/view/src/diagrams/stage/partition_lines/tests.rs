@@ -3,10 +3,9 @@
 use super::*;
 use std::f64::consts::TAU;
 
-#[expect(deprecated, reason = "the tests' coordinates are for this ring")]
 pub(crate) fn layout(count: u64) -> StageLayout {
     let ids: Vec<NodeId> = (1..=count).map(NodeId).collect();
-    StageLayout::new(&ids, 1000.0, 500.0)
+    StageLayout::with_large_members(&ids, (1000.0, 500.0), &[])
 }
 
 pub(crate) fn group(ids: &[u64]) -> Vec<NodeId> {

@@ -4,8 +4,6 @@
 #[cfg(test)]
 mod tests;
 
-pub use crate::deprecated::checks::*;
-
 use super::keys::clipped;
 use super::operations::{conflicting_and_linearized_ops, evidence_position, have_common_key};
 use crate::facts::client::operation_view;

@@ -8,7 +8,6 @@ mod json;
 #[cfg(test)]
 mod tests;
 
-pub use crate::deprecated::keys::*;
 pub use crate::text::wording::labels::clipped;
 pub use format::{FormattedValue, ValueFormat, escape_bytes, format_value};
 

@@ -12,7 +12,6 @@ pub(crate) mod lanes;
 #[cfg(test)]
 mod tests;
 
-pub use crate::deprecated::operations::*;
 pub use auto_range::{MIN_SPAN_US, active_range};
 pub use bars::{OperationDetails, operation_details};
 

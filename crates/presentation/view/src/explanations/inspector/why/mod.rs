@@ -17,7 +17,6 @@ pub(crate) mod suggestions;
 mod violation;
 mod vote;
 
-pub use crate::deprecated::why::*;
 pub(crate) use entry::commit_quorum;
 pub(crate) use history::entry_history_until_response;
 pub use history::{CopyState, EntryCopy, EntryHistory, entry_history};

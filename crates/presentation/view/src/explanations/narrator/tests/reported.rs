@@ -54,9 +54,8 @@ impl CheckedRun {
         ReplicationView::new(&self.session, KEY, &mut Default::default())
     }
 
-    #[expect(deprecated, reason = "covers released API")]
     fn write_state(&self) -> &'static str {
-        WriteTracker::default().recent_writes(&self.session)[0].state_text()
+        crate::test_support::writes(&mut WriteTracker::default(), &self.session)[0].state_text()
     }
 
     fn side_labels(&self) -> Vec<&'static str> {
@@ -313,7 +312,6 @@ fn side_with_expired_certificates_cannot_commit() {
 }
 
 #[test]
-#[expect(deprecated, reason = "covers released API")]
 fn commit_is_counted_among_the_voters_of_its_time() {
     let run = CheckedRun::from_script(
         "start 3 members\ntime-out infra1\nwait 3s\nadd infra4 via infra1\nwait until answer\njoin infra4\nwait 3s
@@ -326,21 +324,12 @@ fn commit_is_counted_among_the_voters_of_its_time() {
         .iter()
         .find(|it| it.request().is_some())
         .unwrap();
-    let answer =
-        crate::explanations::narrator::answer_for_commit(&run.session, Topic::Operation(put.id));
-    assert_eq!(plain(&answer.unwrap().question), "Why are 3 of 4 enough?");
-}
-
-#[test]
-#[expect(deprecated, reason = "tests the released function")]
-fn released_playground_status_line_has_the_narrators_sentence() {
-    let run = play(5, "wait 400ms");
-    let clients = crate::guided::playground::ClientSettings::new(5);
-    let status = crate::guided::playground::status_line(&run.session, &run.view(), &[], &clients);
-    assert_eq!(
-        (plain(&status.text), status.is_steady, status.why_topic),
-        (run.sentence(), true, Some(Topic::Leader))
+    let answer = crate::explanations::narrator::answer_for_commit_with(
+        &run.session,
+        Topic::Operation(put.id),
+        crate::explanations::narrator::EntryNaming::Value,
     );
+    assert_eq!(plain(&answer.unwrap().question), "Why are 3 of 4 enough?");
 }
 
 #[test]

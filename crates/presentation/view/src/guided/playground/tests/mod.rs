@@ -30,9 +30,8 @@ impl Fixture {
         }
     }
 
-    #[expect(deprecated, reason = "covers released API")]
     fn writes(&mut self) -> Vec<WriteView> {
-        self.outcomes.recent_writes(&self.session)
+        crate::test_support::writes(&mut self.outcomes, &self.session)
     }
 
     /// Returns the newest write of this value.
@@ -59,24 +58,28 @@ impl Fixture {
         assert!(status.starts_with(prefix), "{status}");
     }
 
-    #[expect(deprecated, reason = "covers released API")]
     fn card(&mut self, client: ClientId) -> ClientCard {
-        let writes = self.writes();
-        self.clients.card(client, &writes)
+        let writes: Vec<_> = self.writes().into_iter().map(RequestView::Write).collect();
+        self.clients.card_for_requests(client, &writes)
     }
 
-    #[expect(deprecated, reason = "covers released API")]
     fn write(&mut self, client: ClientId) -> Result<(), String> {
         let card = self.card(client);
-        let action = self.clients.write_action(&card, self.session.world())?;
-        self.act(action);
+        let request = ClientCommand::Write.to_request(&card.key, &card.input, card.letter())?;
+        card.check_endpoint(self.session.world())?;
+        self.clients.clear_value(client);
+        self.act(Action::Request {
+            client,
+            member: card.via,
+            request,
+        });
         Ok(())
     }
 
-    #[expect(deprecated, reason = "covers released API")]
     fn act(&mut self, action: Action) {
         self.session.act(action).unwrap();
-        self.clients.fail_over(self.session.world());
+        self.clients
+            .fail_over_clients(&CLIENT_IDS, self.session.world());
     }
 
     fn crash(&mut self, member: u64) {

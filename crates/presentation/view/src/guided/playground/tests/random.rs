@@ -154,7 +154,6 @@ impl Oracle {
     }
 }
 
-#[expect(deprecated, reason = "covers released API")]
 fn act_randomly(fixture: &mut Fixture, random: &mut Xorshift, size: u64) {
     let member = NodeId(1 + random.below(size));
     let client = CLIENT_IDS[random.below(2) as usize];
@@ -163,7 +162,7 @@ fn act_randomly(fixture: &mut Fixture, random: &mut Xorshift, size: u64) {
         0..=5 => return drop(fixture.write(client)),
         6 => {
             fixture.clients.set_endpoint(client, member);
-            return fixture.clients.fail_over(world);
+            return fixture.clients.fail_over_clients(&CLIENT_IDS, world);
         }
         7 | 8 => match crash_button(&fixture.session) {
             CrashButton::Crash(member) => Action::Crash { member },
@@ -189,7 +188,6 @@ fn act_randomly(fixture: &mut Fixture, random: &mut Xorshift, size: u64) {
     }
 }
 
-#[expect(deprecated, reason = "covers released API")]
 fn run_seed(seed: u64) -> BTreeSet<String> {
     let size = 1 + seed % 9;
     println!("seed {seed}, {size} members");
@@ -227,7 +225,7 @@ fn run_seed(seed: u64) -> BTreeSet<String> {
         assert_ne!(is_committed, has_failed, "{write:?}");
     }
     // A new tracker, as after seeking straight to the end, must report the same states.
-    let after_seek = WriteTracker::default().recent_writes(&fixture.session);
+    let after_seek = crate::test_support::writes(&mut WriteTracker::default(), &fixture.session);
     assert_eq!(after_seek, writes);
     assert_eq!(speed(&fixture), SpeedLevel::Idle);
     assert!(fixture.replication().values.iter().all(|it| !it.is_stale));

@@ -28,7 +28,6 @@ fn new_cluster_of_any_size_has_a_leader_and_the_first_value_everywhere() {
 }
 
 #[test]
-#[expect(deprecated, reason = "covers released API")]
 fn meter_fills_in_order_of_arrival_and_disappears_after_the_commit() {
     let mut fixture = Fixture::new(5);
     fixture.write(A).unwrap();
@@ -41,7 +40,7 @@ fn meter_fills_in_order_of_arrival_and_disappears_after_the_commit() {
             captions.push(meter.caption(true));
         }
         let frame = crate::scenes::message_labels::ValueLabeller::new(KEY, false)
-            .build_labelled_frame(&fixture.session);
+            .build_narrated_frame(&fixture.session, &narrate(&fixture.session));
         for label in frame.flights.into_iter().map(|flight| flight.label) {
             if !label.is_empty() && !labels.contains(&label) {
                 labels.push(label);
@@ -263,19 +262,6 @@ fn writing_on_both_sides_at_once_is_explained_and_never_resent() {
     replication::show_values(&mut frame, KEY, &overwritten);
     let shown = &frame.log.rows[overwritten[0].member.0 as usize - 1].cells;
     assert_eq!([&shown[1].label, &shown[2].label], ["joe", "bob"]);
-    #[expect(deprecated, reason = "covers released API")]
-    let rows = replication::log_rows_with_values(
-        &fixture.session,
-        KEY,
-        (Index(1), Index(3)),
-        &overwritten,
-    );
-    let labels = |member: NodeId| -> Vec<&str> {
-        let cells = rows[member.0 as usize - 1].cells.iter();
-        cells.map(|cell| &cell.label[..]).collect()
-    };
-    assert_eq!(labels(overwritten[0].member), ["no-op", "joe", "bob"]);
-    assert_eq!(labels(NodeId(1)), ["no-op", "joe", "no-op"]);
     fixture.session.advance(300_000);
     assert_eq!(fixture.replication().overwritten, []);
     fixture.assert_status_starts_with("The running members' logs match. bob was never committed");
@@ -390,12 +376,11 @@ fn continuous_load_keeps_one_speed_and_never_pauses() {
 }
 
 #[test]
-#[expect(deprecated, reason = "covers released API")]
 fn rewind_track_shows_terms_and_the_outage_between_them() {
     let mut fixture = Fixture::new(5);
     fixture.crash(3);
     fixture.session.advance(3_000_000);
-    let bands = RewindTrack::new(&fixture.session).segments;
+    let bands = track_segments::track_segments(&fixture.session, &|at| at.0 as f64 / 1e5);
     let terms = bands.iter().map(|band| band.term.map(|term| term.0));
     assert_eq!(terms.collect::<Vec<_>>(), [Some(1), Some(2), None]);
     assert!(
