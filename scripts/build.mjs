@@ -34,8 +34,8 @@ const log = (name) => `target/build-logs/${name}.log`;
 async function compile() {
   await commandStage('Install the WebAssembly target', log('wasm-target'), ['scripts/install/wasm-target'], { isOptional: true });
   // The relocations tell scripts/bindgen what each function reaches, and wasm-bindgen and wasm-opt read the target's features.
-  const kind = isRelease ? ['split', '--', '-C', 'link-args=--emit-relocs --keep-section=target_features'] : ['browser'];
-  const cargo = ['scripts/cargo-wasm', 'rustc', '--profile', profile, '--bin', 'quorum-page', '--no-default-features', '--features', ...kind];
+  const kind = isRelease ? ['split', '--', '-C', 'link-args=--emit-relocs --keep-section=target_features'] : ['page'];
+  const cargo = ['scripts/cargo-wasm', 'rustc', '--profile', profile, '--bin', 'quorum-page', '--features', ...kind];
   await commandStage('Compile the app', log('app'), cargo, { env });
 }
 

@@ -1,8 +1,8 @@
 //! The FAQ's repair advice, in every language. Commands that the console supports are run. Advice for k3s, RKE2 and
 //! kubeadm can't be run here, so these tests check that it includes the steps without which a real repair fails.
 
-use quorum::headless::run_etcdctl_session;
-use quorum::lessons::{Block, Lesson, StyledSpan};
+use quorum_headless::run_etcdctl_session;
+use quorum_lessons::{Block, Lesson, StyledSpan};
 use std::fs;
 use std::path::{Path, PathBuf};
 

@@ -8,12 +8,12 @@
 
 use base64ct::{Base64UrlUnpadded, Encoding};
 use peak_alloc::PeakAlloc;
-use quorum::benchmark::SessionLoad;
-use quorum::cluster::{Action, ClientId, WorldOptions};
-use quorum::kv::Request;
-use quorum::raft::NodeId;
-use quorum::sim::SimTime;
-use quorum::timeline::{OpenError, Saved, Session, StepFilter, trace_hash};
+use quorum_benchmark::SessionLoad;
+use quorum_cluster::{Action, ClientId, WorldOptions};
+use quorum_kv::Request;
+use quorum_raft::NodeId;
+use quorum_sim::SimTime;
+use quorum_timeline::{OpenError, Saved, Session, StepFilter, trace_hash};
 use std::sync::{Mutex, MutexGuard, PoisonError};
 use xxhash_rust::xxh3::xxh3_64;
 

@@ -3,11 +3,11 @@
 
 use crate::support::files;
 use clap::{Arg, Command, CommandFactory};
-use quorum::chaos::Profile;
-use quorum::cluster::Property;
-use quorum::headless::Arguments;
-use quorum::raft::rules::Rule;
-use quorum::script::Script;
+use quorum_chaos::Profile;
+use quorum_cluster::Property;
+use quorum_headless::Arguments;
+use quorum_raft::rules::Rule;
+use quorum_script::Script;
 
 /// Separates the hand-written introduction of a page from its generated part.
 const GENERATED_MARKER: &str = "<!-- Generated below this line by `UPDATE_GOLDEN=1 cargo test --test integration reference::`. -->\n";

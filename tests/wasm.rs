@@ -7,7 +7,7 @@ mod support {
     pub mod scripts;
 }
 
-use quorum::script::Verdict;
+use quorum_script::Verdict;
 use support::chaos_hashes;
 use support::scripts::{expected_hash, play, scripts};
 use wasm_bindgen::prelude::wasm_bindgen;

@@ -3,7 +3,7 @@
 //! Prints one JSON object per line, with `name`, `unit` and `runs`, as `quorum-headless bench --json` does.
 #![cfg(target_arch = "wasm32")]
 
-use quorum::benchmark::{CoreLoad, SessionLoad, WorldLoad, WorldWork, simulate_minutes};
+use quorum_benchmark::{CoreLoad, SessionLoad, WorldLoad, WorldWork, simulate_minutes};
 use wasm_bindgen::prelude::wasm_bindgen;
 
 #[wasm_bindgen]
@@ -130,7 +130,7 @@ fn random_logs(seed: u64) -> String {
 /// Measures the time from typed logs to all answers, including their sentences.
 #[wasm_bindgen]
 pub fn given_logs_latency() {
-    use quorum::raft_logs::{Feasibility, LogInput};
+    use quorum_raft_logs::{Feasibility, LogInput};
     let (mut durations, mut verdicts) = (Vec::new(), [0; 3]);
     for input in (0..10_000).map(random_logs) {
         let started = now();

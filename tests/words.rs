@@ -1,14 +1,15 @@
 //! Tests of the i18n message catalogues: no missing or unused keys, and the same placeholders in every language.
 
 use crate::support::sources;
-use quorum::cluster::Property;
-use quorum::raft::rules::Rule;
-use quorum::script::Outline;
-use quorum::script::SCENARIOS;
-use quorum::timeline::OpenError;
-use quorum::view::scenarios::{comment_key, translate_comment};
-use quorum::view::{Wording, rules};
-use quorum::words::{self, Key, Language, catalogue_entries, glossary, tr_source};
+use quorum_cluster::Property;
+use quorum_raft::rules::Rule;
+use quorum_script::Outline;
+use quorum_script::SCENARIOS;
+use quorum_timeline::OpenError;
+use quorum_view::scenarios::{comment_key, translate_comment};
+use quorum_view::{Wording, rules};
+use quorum_words as words;
+use quorum_words::{Key, Language, catalogue_entries, glossary, tr_source};
 use std::collections::{BTreeMap, BTreeSet};
 
 fn catalogue(language: Language) -> BTreeMap<&'static str, &'static str> {

@@ -1,4 +1,4 @@
-//! The `quorum-headless` CLI: see [`quorum::headless`].
+//! The `quorum-headless` CLI: see [`quorum_headless`].
 
 /// The simulation makes many small, short-lived allocations. glibc's allocator spends a fifth of the run time on them
 /// and mimalloc half as much, so chaos tests get through more seeds.
@@ -8,7 +8,7 @@ static ALLOCATOR: mimalloc::MiMalloc = mimalloc::MiMalloc;
 
 #[cfg(not(target_arch = "wasm32"))]
 fn main() -> std::process::ExitCode {
-    quorum::headless::main()
+    quorum_headless::main()
 }
 
 /// A stub: there is no CLI in a browser, but `cargo test` builds this binary for Wasm too.

@@ -1,6 +1,4 @@
-//! The Yew app. It renders the view models of [`crate::view`], and turns user input into actions on the simulation.
-//!
-//! The public API is [`run`] and [`load`]. The submodules are the app's implementation, and may change in any release.
+//! The Yew app. It renders the view models of [`quorum_view`], and turns user input into actions on the simulation.
 //!
 //! | in Yew's terms | here |
 //! |---|---|
@@ -18,20 +16,45 @@
 //!
 //! `ARCHITECTURE.md` lists the layers, and `tests/browser/selectors.md` the markup that tests rely on.
 
-pub mod app;
-pub mod browser;
-pub mod components;
-pub mod layout;
-pub mod pages;
-pub mod player;
-pub mod prerender;
-pub mod router;
-pub mod scheduler;
-pub mod storage;
-pub mod tools;
+mod app;
+mod browser;
+mod components;
+mod layout;
+mod pages;
+mod player;
+mod prerender;
+mod router;
+mod scheduler;
+mod storage;
+mod tools;
+
+use wasm_bindgen::prelude::wasm_bindgen;
+
+/// Loads the named Wasm chunks and starts the app. Ignores unknown names. Returns `false` if a chunk failed to load.
+/// `start/program.js` calls it.
+#[wasm_bindgen]
+pub async fn begin(chunks: Vec<String>) -> bool {
+    for chunk in chunks
+        .iter()
+        .filter_map(|name| player::Chunk::from_name(name))
+    {
+        chunk.load().await;
+        if !chunk.is_loaded() {
+            return false;
+        }
+    }
+    mount();
+    true
+}
+
+/// Renders the static parts of the site. The build calls it under Node: see `scripts/prerender.mjs`.
+#[wasm_bindgen]
+pub async fn prerender(input: String) -> Result<String, String> {
+    prerender::prerender(input).await
+}
 
 /// Mounts the Yew app on the element `#app`. In a Web Worker, which has no `window`, runs the worker's task instead.
-pub fn run() {
+fn mount() {
     let Some(window) = web_sys::window() else {
         return browser::run_worker(pages::chunks::workbench::run_worker_task);
     };
@@ -39,17 +62,4 @@ pub fn run() {
     if let Some(root) = document.and_then(|document| document.get_element_by_id("app")) {
         yew::Renderer::<app::App>::with_root(root).render();
     }
-}
-
-/// Loads the named Wasm chunks; call it before [`run()`]. Ignores unknown names. Returns `false` if a chunk fails to
-/// load.
-pub async fn load(names: &[String]) -> bool {
-    let names = names.iter();
-    for chunk in names.filter_map(|name| player::Chunk::from_name(name)) {
-        chunk.load().await;
-        if !chunk.is_loaded() {
-            return false;
-        }
-    }
-    true
 }

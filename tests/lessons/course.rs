@@ -1,7 +1,7 @@
 //! Reads the course's lessons in the order of `course.json`.
 
 use crate::support::files;
-use quorum::words::Language;
+use quorum_words::Language;
 
 pub struct Part {
     /// The English title.

@@ -11,7 +11,8 @@ mod quizzes;
 mod terms;
 
 use crate::support::files;
-use quorum::lessons::{self, Lesson};
+use quorum_lessons as lessons;
+use quorum_lessons::Lesson;
 use std::path::Path;
 use std::process::{Command, Output};
 

@@ -1,10 +1,10 @@
 //! Plays an attempt for each near miss (`almost` line) in the course's puzzles, and checks that its message is shown.
 
 use crate::support::files;
-use quorum::lessons::{Guide, Lesson, StepPhase, play};
-use quorum::script::{Progress, Runner, Verdict};
-use quorum::sim::SimTime;
-use quorum::timeline::Session;
+use quorum_lessons::{Guide, Lesson, StepPhase, play};
+use quorum_script::{Progress, Runner, Verdict};
+use quorum_sim::SimTime;
+use quorum_timeline::Session;
 use std::collections::BTreeSet;
 
 /// Test cases: the lesson name, the script of a failed attempt, and the start of the expected near-miss message.

@@ -1,6 +1,6 @@
 //! Tests `quorum-headless package` by reading its SCORM package as a learning management system would.
 
-use quorum::lessons::SharedLesson;
+use quorum_lessons::SharedLesson;
 use std::fs;
 use std::path::Path;
 use std::process::Command;

@@ -2,8 +2,8 @@
 
 use super::course::{course_parts, course_sources};
 use crate::support::files;
-use quorum::lessons::{Choice, Lesson, Link, Question};
-use quorum::words::Language;
+use quorum_lessons::{Choice, Lesson, Link, Question};
+use quorum_words::Language;
 
 fn right_position(question: &Question) -> usize {
     let mut choices = question.choices.iter();

@@ -3,9 +3,9 @@
 use super::course::{course_parts, course_sources};
 use super::{run_lesson_command, utf8};
 use crate::support::files;
-use quorum::lessons::Lesson;
-use quorum::view::lesson::{introduced_terms, introductions};
-use quorum::words::{Language, glossary, set_language};
+use quorum_lesson_view::{introduced_terms, introductions};
+use quorum_lessons::Lesson;
+use quorum_words::{Language, glossary, set_language};
 use std::path::Path;
 
 /// Returns each glossary term's key with the indices of the lesson and step that introduce it, sorted by key.

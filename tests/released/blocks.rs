@@ -1,6 +1,6 @@
 //! Code blocks of commit 31b5ffaa, with the trace hashes that this release gave them.
 
-use quorum::view::scenarios::ScriptLoader;
+use quorum_view::scenarios::ScriptLoader;
 
 #[test]
 fn code_blocks_play_the_same_runs() {

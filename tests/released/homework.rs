@@ -1,7 +1,7 @@
 //! Homework links and quiz scores of commits 551ebc13 and 31b5ffaa, for each task and lesson of their courses.
 
-use quorum::lessons::{Homework, Lesson};
-use quorum::view::lesson::QuizScore;
+use quorum_lesson_view::QuizScore;
+use quorum_lessons::{Homework, Lesson};
 use std::fs::read_to_string;
 
 fn translations(name: &str) -> [Lesson; 2] {

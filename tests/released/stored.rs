@@ -1,9 +1,9 @@
 //! What people stored with the first release opens, and its run is the same to the bit. `README.md` says what is there.
 
-use quorum::lessons::{Lesson, Submission};
-use quorum::script::{Runner, Script, Verdict};
-use quorum::sim::SimTime;
-use quorum::timeline::{Position, Saved, Session, is_recording};
+use quorum_lessons::{Lesson, Submission};
+use quorum_script::{Runner, Script, Verdict};
+use quorum_sim::SimTime;
+use quorum_timeline::{Position, Saved, Session, is_recording};
 use std::path::Path;
 
 fn read(name: &str) -> String {

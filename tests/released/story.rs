@@ -1,7 +1,7 @@
 //! An FAQ page, with the `story.txt` that commit 31b5ffaa wrote for it.
 
-use quorum::lessons::Lesson;
-use quorum::view::lesson::animation_rows;
+use quorum_lesson_view::animation_rows;
+use quorum_lessons::Lesson;
 
 #[test]
 fn story_file_is_still_up_to_date() {

@@ -1,17 +1,19 @@
 //! Write availability, and the moment when a write becomes certain (can no longer be lost), in common failure
 //! scenarios. The app reports both in several places, which must agree.
 
-use quorum::chaos::{self, Case, Profile};
-use quorum::cluster::{OperationId, TraceEventKind, World};
-use quorum::raft::rules::Rules;
-use quorum::raft::{Index, Term};
-use quorum::script::{Runner, SCENARIOS, Script, Verdict};
-use quorum::sim::SimTime;
-use quorum::timeline::{EntryOutcome, Position, RequestEnd, Session};
-use quorum::view::certainty::{self, certainty_diagram, latest_write_entry};
-use quorum::view::timeline::{Window, outage_summary, timeline};
-use quorum::view::what_if::{Metric, WhatIf};
-use quorum::view::{Names, WriteAvailability, frame, names::format_duration};
+use quorum_chaos as chaos;
+use quorum_chaos::{Case, Profile};
+use quorum_cluster::{OperationId, TraceEventKind, World};
+use quorum_raft::rules::Rules;
+use quorum_raft::{Index, Term};
+use quorum_script::{Runner, SCENARIOS, Script, Verdict};
+use quorum_sim::SimTime;
+use quorum_timeline::{EntryOutcome, Position, RequestEnd, Session};
+use quorum_view::certainty::{self, certainty_diagram, latest_write_entry};
+use quorum_view::names::format_duration;
+use quorum_view::timeline::{Window, outage_summary, timeline};
+use quorum_view::{Names, WriteAvailability, frame};
+use quorum_workbench::what_if::{Metric, WhatIf};
 
 /// Runs a script to its end, asserting that it passes.
 fn run_script(script: &str) -> Session {

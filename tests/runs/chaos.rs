@@ -5,17 +5,17 @@ use crate::support::chaos_hashes::trace_hashes;
 use crate::support::files;
 use crate::support::sessions::{SECOND, act, cluster, leader, member, others, outcome, put, run};
 use clap::Parser;
-use quorum::chaos::{Case, FaultSchedule, Profile, TimedAction, play, replay};
-use quorum::cluster::{
+use quorum_chaos::{Case, FaultSchedule, Profile, TimedAction, play, replay};
+use quorum_cluster::{
     Action, Call, ClientId, ClientSubcommand, Links, NewMember, OperationId, Outcome, Program,
     ProgramEvent, TraceEventKind, WorldOptions, default_client_url, member_id,
 };
-use quorum::headless::{Arguments, execute};
-use quorum::kv::Request;
-use quorum::raft::NodeId;
-use quorum::raft::rules::{Rule, Rules};
-use quorum::sim::SimTime;
-use quorum::timeline::Saved;
+use quorum_headless::{Arguments, execute};
+use quorum_kv::Request;
+use quorum_raft::NodeId;
+use quorum_raft::rules::{Rule, Rules};
+use quorum_sim::SimTime;
+use quorum_timeline::Saved;
 
 #[test]
 fn chaos_trace_hashes_match_golden_file() {

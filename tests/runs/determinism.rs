@@ -6,12 +6,12 @@
 use crate::support::files;
 use crate::support::scripts::{ScriptFixture, expected_hash, play, scripts};
 use crate::support::sessions::{SECOND, session};
-use quorum::cluster::{Action, ClientId};
-use quorum::kv::Request;
-use quorum::raft::NodeId;
-use quorum::script::{Progress, Runner, Script, Verdict};
-use quorum::sim::SimTime;
-use quorum::timeline::Session;
+use quorum_cluster::{Action, ClientId};
+use quorum_kv::Request;
+use quorum_raft::NodeId;
+use quorum_script::{Progress, Runner, Script, Verdict};
+use quorum_sim::SimTime;
+use quorum_timeline::Session;
 use std::collections::BTreeSet;
 
 #[test]

@@ -3,8 +3,8 @@
 
 use crate::support::files;
 use proptest::prelude::*;
-use quorum::etcdctl::{LineResult, Shell};
-use quorum::headless::run_etcdctl_session;
+use quorum_etcdctl::{LineResult, Shell};
+use quorum_headless::run_etcdctl_session;
 use std::fmt::Write;
 use std::path::PathBuf;
 

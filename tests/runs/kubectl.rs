@@ -1,13 +1,13 @@
 //! The console's `kubectl`. The expected messages are those of a real Kubernetes 1.33.4 on etcd 3.5.16. Those for a
 //! full database and a missing Deployment are from 1.34.3.
 
-use quorum::cluster::{Action, ClientId, TraceEventKind, World, WorldOptions};
-use quorum::etcdctl::{LineResult, Output, Shell};
-use quorum::kv::{AlarmAction, AlarmRequest, AlarmType, Request};
-use quorum::raft::NodeId;
-use quorum::script::{Runner, Script, Verdict};
-use quorum::timeline::Session;
-use quorum::view::settings::set_up_by_kubeadm;
+use quorum_cluster::{Action, ClientId, TraceEventKind, World, WorldOptions};
+use quorum_etcdctl::{LineResult, Output, Shell};
+use quorum_kv::{AlarmAction, AlarmRequest, AlarmType, Request};
+use quorum_raft::NodeId;
+use quorum_script::{Runner, Script, Verdict};
+use quorum_timeline::Session;
+use quorum_view::settings::set_up_by_kubeadm;
 
 const DEMO: &str = "start 3 members seed 4 with quota 60000
 shop 3 workers 6 pods

@@ -2,12 +2,12 @@
 
 use proptest::prelude::*;
 use proptest::test_runner::RngSeed;
-use quorum::cluster::kubernetes::{Controllers, Kubectl, MAX_PODS, MAX_WORKERS, pod_name};
-use quorum::cluster::{Action, ActionError, ClientId, Links, Signal, WorldOptions};
-use quorum::raft::NodeId;
-use quorum::script::{Runner, Script, Verdict};
-use quorum::sim::SimTime;
-use quorum::timeline::{Saved, Session};
+use quorum_cluster::kubernetes::{Controllers, Kubectl, MAX_PODS, MAX_WORKERS, pod_name};
+use quorum_cluster::{Action, ActionError, ClientId, Links, Signal, WorldOptions};
+use quorum_raft::NodeId;
+use quorum_script::{Runner, Script, Verdict};
+use quorum_sim::SimTime;
+use quorum_timeline::{Saved, Session};
 
 fn run_script(text: &str) -> Session {
     let script = Script::parse(text).unwrap_or_else(|errors| panic!("{errors}"));

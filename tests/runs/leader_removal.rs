@@ -1,7 +1,7 @@
 //! After the leader is removed from the cluster, the other members elect a new one despite lost messages. The risk is
 //! that no member is left to tell them that the removal is committed.
 
-use quorum::script::{Runner, Script, Verdict};
+use quorum_script::{Runner, Script, Verdict};
 
 const SEED_COUNT: u64 = 100;
 

@@ -1,7 +1,7 @@
 //! Tests that the CLI's readers handle very deep or long input on a stack as small as WebAssembly's.
 
 use clap::Parser;
-use quorum::headless::{Arguments, execute};
+use quorum_headless::{Arguments, execute};
 
 /// The stack size of the Wasm module.
 const STACK_BYTES: usize = 1 << 20;
@@ -69,7 +69,7 @@ fn deeply_nested_markdown_is_accepted() {
 #[test]
 fn lesson_line_with_many_errors_reports_twenty() {
     for text in [nest("![", "a", "](b)"), nest("[a](#b) ", "", "")] {
-        let errors = quorum::lessons::Lesson::parse(&format!("{LESSON_START}{text}\n"));
+        let errors = quorum_lessons::Lesson::parse(&format!("{LESSON_START}{text}\n"));
         assert_eq!(errors.unwrap_err().errors.len(), 20);
     }
 }

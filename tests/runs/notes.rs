@@ -2,7 +2,7 @@
 
 use crate::support::cli::run_cli;
 use crate::support::files;
-use quorum::view::scenarios::{EXAMPLES, code_block};
+use quorum_view::scenarios::{EXAMPLES, code_block};
 use std::path::Path;
 
 const RACE: &str = "# Notes\n\n- A list\n\n  ```quorum\n  # Race\n  start 3 members\n  elect infra1\n  put x 1 via infra2\n  put x 2 via infra3\n  ```\n";

@@ -1,7 +1,7 @@
 //! Writes `tests/outlines.txt`, against which `tests/tooling/outline.test.mjs` checks the loader of code blocks.
 
 use crate::support::files;
-use quorum::view::scenarios::ScriptLoader;
+use quorum_view::scenarios::ScriptLoader;
 use serde_json::json;
 
 const SCRIPTS: [&str; 12] = [

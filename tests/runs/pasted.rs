@@ -1,7 +1,7 @@
 //! Lessons, scripts, console sessions and histories with copy-and-paste artifacts give the same output as clean files.
 
 use clap::Parser;
-use quorum::headless::{Arguments, execute};
+use quorum_headless::{Arguments, execute};
 
 const LESSON: &str = "---
 title: Two words

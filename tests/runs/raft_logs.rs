@@ -2,7 +2,7 @@
 
 use crate::support::cli::run_cli;
 use clap::Parser;
-use quorum::headless::{Arguments, execute};
+use quorum_headless::{Arguments, execute};
 use serde_json::{Value, json};
 
 /// Returns the exit status, the output and the diagnostics.

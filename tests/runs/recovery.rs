@@ -1,12 +1,13 @@
 //! Tests of disaster recovery, and of how shutdowns and violations are reported.
 
-use quorum::cluster::{Action, DataChange, DataCopy, Launch, TraceEventKind, World, WorldOptions};
-use quorum::headless::run_etcdctl_session;
-use quorum::raft::NodeId;
-use quorum::script::{Runner, Script, Verdict};
-use quorum::timeline::Session;
-use quorum::view::inspector::why::{Topic, explain};
-use quorum::view::{Scene, frame, inspector::checks::checks_view};
+use quorum_cluster::{Action, DataChange, DataCopy, Launch, TraceEventKind, World, WorldOptions};
+use quorum_headless::run_etcdctl_session;
+use quorum_raft::NodeId;
+use quorum_script::{Runner, Script, Verdict};
+use quorum_timeline::Session;
+use quorum_view::inspector::checks::checks_view;
+use quorum_view::inspector::why::{Topic, explain};
+use quorum_view::{Scene, frame};
 use std::io::Write;
 use std::process::{Command, Stdio};
 

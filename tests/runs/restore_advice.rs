@@ -2,9 +2,9 @@
 //! leaves the caches of a real Kubernetes stale, while all its health checks pass.
 
 use crate::support::files;
-use quorum::etcdctl::{LineResult, Shell};
-use quorum::headless::run_etcdctl_session;
-use quorum::lessons::{Guide, Lesson, StepPhase, Submission, play};
+use quorum_etcdctl::{LineResult, Shell};
+use quorum_headless::run_etcdctl_session;
+use quorum_lessons::{Guide, Lesson, StepPhase, Submission, play};
 use std::path::{Path, PathBuf};
 
 const FLAGS: &str = " --bump-revision 1000000000 --mark-compacted";

@@ -1,6 +1,6 @@
 //! Tests of the restore drill on a kubeadm cluster: the kubelet, etcd's static Pod manifest, and `systemctl`.
 
-use quorum::headless::run_etcdctl_session;
+use quorum_headless::run_etcdctl_session;
 
 const MANIFEST: &str = "/etc/kubernetes/manifests/etcd.yaml";
 
@@ -364,11 +364,11 @@ echo [$(mv /tmp/etcd.yaml $M 2> /dev/null; echo inner)]";
 
 #[test]
 fn paused_etcd_is_killed_so_that_the_pod_can_restart() {
-    use quorum::cluster::{Action, WorldOptions};
-    use quorum::etcdctl::{LineResult, Shell};
-    let mut session = quorum::timeline::Session::new(WorldOptions::with_members(1), 1).unwrap();
-    quorum::view::settings::set_up_by_kubeadm(&mut session).unwrap();
-    let member = quorum::raft::NodeId(1);
+    use quorum_cluster::{Action, WorldOptions};
+    use quorum_etcdctl::{LineResult, Shell};
+    let mut session = quorum_timeline::Session::new(WorldOptions::with_members(1), 1).unwrap();
+    quorum_view::settings::set_up_by_kubeadm(&mut session).unwrap();
+    let member = quorum_raft::NodeId(1);
     session.act(Action::Pause { member }).unwrap();
     let mut shell = Shell::new();
     shell.env.sync_with(session.world());

@@ -1,6 +1,6 @@
 //! Tests that typical backup scripts and runbook commands work in the console, on a simulated cluster.
 
-use quorum::headless::run_etcdctl_session;
+use quorum_headless::run_etcdctl_session;
 
 fn run_session(session: &str) -> String {
     run_etcdctl_session(session, false, 1).unwrap().0

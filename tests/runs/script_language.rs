@@ -2,14 +2,14 @@
 
 use proptest::prelude::*;
 use proptest::test_runner::RngSeed;
-use quorum::cluster::{ClientId, WorldOptions};
-use quorum::kv::{MAX_REQUEST_BYTES, Request};
-use quorum::raft::NodeId;
-use quorum::script::{
+use quorum_cluster::{ClientId, WorldOptions};
+use quorum_kv::{MAX_REQUEST_BYTES, Request};
+use quorum_raft::NodeId;
+use quorum_script::{
     Condition, Fault, LinkFault, MAX_SCRIPT_BYTES, MAX_STATEMENTS, MemberPredicate, Predicate,
     Quantifier, Script, ScriptErrors, StatementKind, Target,
 };
-use quorum::sim::LinkOptions;
+use quorum_sim::LinkOptions;
 
 fn parse_statements(lines: &str) -> Vec<StatementKind> {
     let script = Script::parse(&format!("start 5 members\n{lines}")).unwrap();

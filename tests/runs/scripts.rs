@@ -4,7 +4,7 @@
 //! To update the expected messages after an intended change: `UPDATE_GOLDEN=1 cargo test --test integration runs::scripts::`.
 
 use crate::support::files;
-use quorum::script::{Runner, Script, Verdict};
+use quorum_script::{Runner, Script, Verdict};
 use std::io::Write;
 use std::path::Path;
 use std::process::{Command, Output, Stdio};

@@ -1,7 +1,7 @@
 //! Runs `quorum-headless` in the test's own process.
 
 use clap::Parser;
-use quorum::headless::{Arguments, execute};
+use quorum_headless::{Arguments, execute};
 
 #[derive(PartialEq, Eq, Debug)]
 pub struct CliOutput {

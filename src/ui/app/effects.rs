@@ -7,8 +7,8 @@ use crate::ui::pages::ReportedState;
 use crate::ui::pages::chunks::needs::chunks_to_load;
 use crate::ui::player::Effect;
 use crate::ui::tools::lesson;
-use crate::words::tr;
 use gloo_timers::callback::Timeout;
+use quorum_words::tr;
 use yew::Context;
 
 /// The minimum time between two height reports to the host page.

@@ -9,7 +9,7 @@ use crate::ui::pages::{Page, chunks};
 use crate::ui::player::{Chunk, Dispatch, ViewId};
 use crate::ui::tools::Message;
 use crate::ui::tools::lesson::KnownSymbols;
-use crate::words::{Key, Language, key, language, tr};
+use quorum_words::{Key, Language, key, language, tr};
 use std::borrow::Cow;
 use std::cell::Cell;
 use std::rc::Rc;

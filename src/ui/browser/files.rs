@@ -1,8 +1,8 @@
 //! File downloads, and reading files that the user selects or drops on the page.
 
 use super::{Listener, document, window};
-use crate::base::decode_text;
-use crate::words::tr;
+use quorum_base::decode_text;
+use quorum_words::tr;
 use std::io::{self, Write};
 use std::rc::Rc;
 use wasm_bindgen::{JsCast, JsValue};
@@ -25,7 +25,6 @@ pub fn download_bytes(name: &str, bytes: &[u8]) {
 
 /// A file that is written in parts and then downloaded. The parts are outside the Wasm memory, which never shrinks.
 #[derive(Default)]
-#[non_exhaustive]
 pub struct PendingDownload(Array);
 
 impl Write for PendingDownload {

@@ -1,7 +1,7 @@
 //! Reads the course's list of lessons from the static HTML of the home page.
 
 use super::document;
-use crate::words::language;
+use quorum_words::language;
 use wasm_bindgen::JsCast;
 use web_sys::{Element, NodeList};
 

@@ -98,7 +98,7 @@ pub fn unix_time_us() -> Option<i64> {
 /// Formats a time as the browser's locale and time zone write it. Outside a browser, it uses RFC 3339.
 pub fn format_local_time(unix_ms: u64) -> String {
     if cfg!(not(target_arch = "wasm32")) {
-        return crate::base::calendar::rfc_3339(unix_ms as i64 * 1_000);
+        return quorum_base::calendar::rfc_3339(unix_ms as i64 * 1_000);
     }
     let locale = window()
         .navigator()

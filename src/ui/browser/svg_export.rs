@@ -4,9 +4,9 @@
 //! HTML inside an SVG.
 
 use super::{document, window};
-use crate::base::{SharedSort, escape_markup};
-use crate::view::image_export::{BoundingBox, SvgFragment};
-use crate::view::stage::geometry::format_coord;
+use quorum_base::{SharedSort, escape_markup};
+use quorum_sharing::image_export::{BoundingBox, SvgFragment};
+use quorum_view::stage::geometry::format_coord;
 use wasm_bindgen::JsCast;
 use web_sys::js_sys::parse_float;
 use web_sys::{CssStyleDeclaration, Element, Node};

@@ -1,11 +1,11 @@
 //! The inspector's action bar: command buttons for the selected member, link, message, client or network.
 
 use super::{on_click, segment_button};
-use crate::cluster::Address;
 use crate::ui::player::{PlayerMessage, Selection, ViewId};
-use crate::view::commands::{CommandTarget, CommandView, Direction, Section};
-use crate::view::{Names, client_name};
-use crate::words::tr;
+use quorum_cluster::Address;
+use quorum_view::commands::{CommandTarget, CommandView, Direction, Section};
+use quorum_view::{Names, client_name};
+use quorum_words::tr;
 use yew::prelude::*;
 
 /// Returns the displayed name of a command's target.

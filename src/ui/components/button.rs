@@ -1,7 +1,7 @@
 //! Buttons that dispatch a message when clicked: text, icon, tab and segment.
 
 use crate::ui::player::{Dispatch, Navigation, PlayerMessage, ViewId, dispatcher};
-use crate::words::{Key, tr};
+use quorum_words::{Key, tr};
 use yew::prelude::*;
 
 /// Returns a click handler that dispatches `request`.

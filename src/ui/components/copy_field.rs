@@ -1,7 +1,7 @@
 //! A read-only field whose text, usually a link, is copied to the clipboard.
 
 use crate::ui::browser::copy_field;
-use crate::words::tr;
+use quorum_words::tr;
 use yew::prelude::*;
 
 #[derive(Properties, PartialEq)]

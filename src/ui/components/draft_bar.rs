@@ -3,8 +3,8 @@
 use super::{button, selected_index};
 use crate::ui::player::{Dispatch, dispatcher};
 use crate::ui::storage::{Draft, DraftMessage};
-use crate::view::replication::truncate;
-use crate::words::tr;
+use quorum_view::replication::truncate;
+use quorum_words::tr;
 use yew::prelude::*;
 
 /// The maximum width of a draft's title, in monospace columns.

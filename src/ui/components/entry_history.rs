@@ -1,10 +1,11 @@
 //! A table of a log entry's replication history.
 
 use super::term_style;
-use crate::timeline::Position;
-use crate::view::inspector::why::EntryHistory;
-use crate::view::{Names, names::format_seconds};
-use crate::words::tr;
+use quorum_timeline::Position;
+use quorum_view::Names;
+use quorum_view::inspector::why::EntryHistory;
+use quorum_view::names::format_seconds;
+use quorum_words::tr;
 use yew::prelude::*;
 
 /// Renders a table of the times at which each member received, persisted, committed and applied a log entry. `link`

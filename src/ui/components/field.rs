@@ -2,7 +2,7 @@
 
 use crate::ui::browser::take_selected_files;
 use crate::ui::player::{Dispatch, dispatcher};
-use crate::words::{Key, tr};
+use quorum_words::{Key, tr};
 use web_sys::{File, HtmlInputElement, HtmlSelectElement};
 use yew::prelude::*;
 

@@ -5,7 +5,7 @@ use crate::ui::browser::{
     toggle_host_full_screen,
 };
 use crate::ui::player::BlockMode;
-use crate::words::tr;
+use quorum_words::tr;
 use yew::prelude::*;
 
 /// Renders the button, or a link to a new tab if the host page doesn't allow full screen. Renders nothing outside an iframe.

@@ -1,7 +1,7 @@
 //! Glossary tooltips: a term with a dotted underline shows its one-sentence definition on hover and on focus.
 
 use crate::ui::browser::window_size;
-use crate::words::{Key, tr};
+use quorum_words::{Key, tr};
 use std::cell::RefCell;
 use wasm_bindgen::JsCast;
 use web_sys::{Element, EventTarget};

@@ -2,7 +2,7 @@
 
 use super::pod::{customer_icon, pod_icon};
 use crate::ui::scheduler::{Memo, memo};
-use crate::words::{Key, key, tr};
+use quorum_words::{Key, key, tr};
 use yew::prelude::*;
 
 /// The value shown in the legend's sample entries, messages and members. No lesson writes it, so a sample can't be taken

@@ -1,9 +1,9 @@
 //! The text, state name and ARIA label of a cell (one entry) in the Raft log view.
 
-use crate::cluster::kubernetes::is_lease_key;
-use crate::view::replication::Abbreviations;
-use crate::view::{CellState, LogCell};
-use crate::words::{Key, key, tr, tr_with};
+use quorum_cluster::kubernetes::is_lease_key;
+use quorum_view::replication::Abbreviations;
+use quorum_view::{CellState, LogCell};
+use quorum_words::{Key, key, tr, tr_with};
 use yew::prelude::*;
 
 /// The label that a [`LogCell`] has for the no-op entry that starts a term.

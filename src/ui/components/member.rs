@@ -3,10 +3,10 @@
 use super::button;
 use crate::ui::player::Navigation;
 use crate::ui::scheduler::{MotionKind, view_animated};
-use crate::view::stage::geometry::{Point, elapsed_fraction, format_coord};
-use crate::view::stage::partition_lines::polyline;
-use crate::view::{RoleView, TimerView};
-use crate::words::tr;
+use quorum_view::stage::geometry::{Point, elapsed_fraction, format_coord};
+use quorum_view::stage::partition_lines::polyline;
+use quorum_view::{RoleView, TimerView};
+use quorum_words::tr;
 use std::f64::consts::{FRAC_PI_2, TAU};
 use yew::prelude::*;
 

@@ -1,10 +1,10 @@
 //! Dropdowns for choosing a cluster member.
 
 use super::input_value;
-use crate::raft::NodeId;
 use crate::ui::player::{Dispatch, PlayerMessage, dispatcher};
-use crate::view::Names;
-use crate::words::{Key, key, tr};
+use quorum_raft::NodeId;
+use quorum_view::Names;
+use quorum_words::{Key, key, tr};
 use yew::prelude::*;
 
 /// Renders a labelled `<select>` of the members `ids`.

@@ -40,7 +40,7 @@ pub use button::{
 };
 pub use code_spans::view_code_spans;
 pub use copy_field::{AutoCopyField, copy_status_text};
-pub use dialog::{Dialog, DialogProps};
+pub use dialog::Dialog;
 pub use draft_bar::{focus_after_draft_message, view_draft_bar, view_storage_warning};
 pub use entry_history::entry_history_table;
 pub use field::{

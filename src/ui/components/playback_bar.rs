@@ -5,8 +5,8 @@ use crate::ui::player::{
     Control, Navigation, PauseReason, Permission, Player, PlayerMessage, Speed, dispatcher,
 };
 use crate::ui::scheduler::{Memo, memo};
-use crate::view::playground::TourHighlight;
-use crate::words::tr;
+use quorum_view::playground::TourHighlight;
+use quorum_words::tr;
 use yew::prelude::*;
 
 /// The parts of the playback bar that differ between screens.

@@ -1,7 +1,7 @@
 //! The list of a receiver's checks from Figure 2 of the Raft paper, for the message card and the inspector.
 
-use crate::view::inspector::receiver_checks::{Check, CheckOutcome, ReceiverChecks};
-use crate::words::tr;
+use quorum_view::inspector::receiver_checks::{Check, CheckOutcome, ReceiverChecks};
+use quorum_words::tr;
 use yew::prelude::*;
 
 pub fn view_receiver_checks(checks: &ReceiverChecks) -> Html {

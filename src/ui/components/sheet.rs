@@ -2,7 +2,7 @@
 
 use super::on_click;
 use crate::ui::player::Dispatch;
-use crate::words::tr;
+use quorum_words::tr;
 use yew::prelude::*;
 
 /// Renders a panel's title, `extra` content, and a close button that CSS shows only while the panel is an overlay

@@ -1,7 +1,7 @@
 //! A shell command with a button that copies it to the clipboard.
 
 use crate::ui::browser::copy_element_text;
-use crate::words::tr;
+use quorum_words::tr;
 use web_sys::Element;
 use yew::prelude::*;
 

@@ -1,7 +1,7 @@
 //! Renders rich text made of [`TextSpan`]s: plain text, coloured member names and code.
 
 use super::term_style;
-use crate::view::{Names, TextSpan};
+use quorum_view::{Names, TextSpan};
 use yew::prelude::*;
 
 /// The length of the longest name that is kept on one line. A longer one may not fit into a narrow column.

@@ -1,8 +1,8 @@
 //! Text in an SVG drawing that is exported as an image.
 
 use super::term_style;
-use crate::view::image_export::text_layout::{LINE_HEIGHT_EM, StyledText, TextStyle};
-use crate::view::stage::geometry::format_coord;
+use quorum_view::stage::geometry::format_coord;
+use quorum_view::text_layout::{LINE_HEIGHT_EM, StyledText, TextStyle};
 use yew::prelude::*;
 
 /// Renders `lines` below `top`. CSS decides whether they start at `x` or are centred on it.

@@ -1,6 +1,6 @@
 //! The colour of a Raft term. Throughout the app, hues are reserved for telling terms apart.
 
-use crate::raft::Term;
+use quorum_raft::Term;
 
 /// Returns the inline style that sets `--term` to a Raft term's colour: `--t0` for term 0, then `--t1` to `--t7`
 /// cyclically.

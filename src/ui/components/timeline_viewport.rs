@@ -1,9 +1,9 @@
 //! Scrubbing, zooming and panning a timeline, independent of its content. One finger drags the playhead; two zoom.
 
 use super::chart::Gesture;
-use crate::sim::SimTime;
-use crate::view::stage::geometry::Point;
-use crate::view::timeline::Window;
+use quorum_sim::SimTime;
+use quorum_view::stage::geometry::Point;
+use quorum_view::timeline::Window;
 
 /// The distance that a pressed pointer must move to count as a drag instead of a click.
 const DRAG_THRESHOLD_PX: u32 = 3;

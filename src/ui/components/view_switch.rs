@@ -1,13 +1,12 @@
 //! The buttons that choose the view in the stage's place.
 
 use super::on_click;
-use crate::script::BlockView::{self, Logs, Ring, Sequence, States};
 use crate::ui::player::{Navigation, Player, ViewId};
-use crate::words::tr;
+use quorum_script::BlockView::{self, Logs, Ring, Sequence, States};
+use quorum_words::tr;
 use yew::prelude::*;
 
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-#[non_exhaustive]
 pub struct ViewSwitch {
     shown: ViewId,
     /// Whether each of [`BlockView::ALL`] has a button.

@@ -1,7 +1,7 @@
 //! The progress of a write towards a quorum, for the lists of writes.
 
-use crate::view::playground::{WriteTone, WriteView};
-use crate::words::tr;
+use quorum_view::playground::{WriteTone, WriteView};
+use quorum_words::tr;
 use yew::prelude::*;
 
 /// Returns the name that the style sheet uses for a write's status colour.

@@ -12,7 +12,7 @@ pub use topbar::{Section, TopBar, next_language, view_brand, view_share_button};
 
 pub use super::player::PageArea;
 use crate::ui::player::BlockMode;
-use crate::words::Language;
+use quorum_words::Language;
 
 /// A message for the page as a whole (layout, theme, language) rather than for one UI panel.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]

@@ -4,7 +4,7 @@
 //! Each size is a CSS variable on `<html>`, so dragging causes no re-render. Sizes are saved in local storage.
 
 use crate::ui::browser::{self, load_local, query_selector, save_local, window_size};
-use crate::words::tr;
+use quorum_words::tr;
 use web_sys::{Element, PointerEvent};
 use yew::prelude::*;
 

@@ -6,13 +6,12 @@ use crate::ui::browser::{base_url, static_pages_url, with_view_transition};
 use crate::ui::components::on_click;
 use crate::ui::player::{Navigation, ViewId, dispatcher};
 use crate::ui::router::RouteId;
-use crate::view::lesson::{faq_url, glossary_url};
-use crate::words::{Key, Language, key, language, tr};
+use quorum_lesson_view::{faq_url, glossary_url};
+use quorum_words::{Key, Language, key, language, tr};
 use yew::prelude::*;
 
 /// A part of the site with an item in the navigation.
 #[derive(Clone, Copy, PartialEq, Eq)]
-#[non_exhaustive]
 pub enum Section {
     Playground,
     Course,
@@ -21,7 +20,6 @@ pub enum Section {
     Glossary,
 }
 
-#[non_exhaustive]
 pub struct TopBar {
     pub current: Option<Section>,
     /// The URL of the home page. Empty on that page.

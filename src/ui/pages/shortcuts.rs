@@ -1,13 +1,13 @@
 //! Keyboard shortcuts.
 
-use crate::raft::NodeId;
-use crate::timeline::StepFilter;
 use crate::ui::layout;
 use crate::ui::player::{Control, Navigation, PlayerMessage, ViewId};
 use crate::ui::tools::help::Shortcut;
 use crate::ui::tools::{Message, stage, timeline};
-use crate::view::commands::{Command, CommandTarget};
-use crate::words::{Key, key};
+use quorum_raft::NodeId;
+use quorum_timeline::StepFilter;
+use quorum_view::commands::{Command, CommandTarget};
+use quorum_words::{Key, key};
 use wasm_bindgen::JsCast;
 use web_sys::{HtmlElement, HtmlInputElement, KeyboardEvent};
 use yew::TargetCast;
@@ -189,7 +189,7 @@ const SIMULATION_HELP_ROWS: [HelpRow; 16] = [
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::words::tr;
+    use quorum_words::tr;
 
     /// Returns the message for `key` while member 1 is selected.
     fn press(key: &str, focus: FocusKind) -> Option<Message> {

@@ -1,11 +1,11 @@
 //! Buttons in prerendered HTML. Each has a name in its `data-press` attribute, which the app turns into a message.
 
-use crate::script::BlockView;
 use crate::ui::layout;
 use crate::ui::player::{Control, Navigation, ViewId};
 use crate::ui::tools::{Message, client, experiments, lesson, playground, work_file};
-use crate::view::playground::{CLIENT_IDS, ClientCommand};
-use crate::words::Language;
+use quorum_script::BlockView;
+use quorum_view::playground::{CLIENT_IDS, ClientCommand};
+use quorum_words::Language;
 
 /// Returns the message for a prerendered button, given its `data-press` attribute (`name` or `name:argument`). Used for
 /// the home page's top bar, and for clicks made before the Wasm module had loaded.

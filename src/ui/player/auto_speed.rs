@@ -1,9 +1,9 @@
 //! Automatic playback speed: advances the simulation event by event, each at the speed that [`SpeedInputs`] chooses.
 
 use super::{PlaybackHold, Player};
-use crate::sim::SimTime;
 use crate::ui::scheduler::MAX_WALL_US_PER_FRAME;
-use crate::view::auto_speed::{
+use quorum_sim::SimTime;
+use quorum_view::auto_speed::{
     KEY_EVENT_PAUSE_US, SpeedInputs, SpeedLevel, is_under_steady_load, may_cost_leader_quorum,
 };
 

@@ -1,9 +1,9 @@
 //! [`PlayerMessage`]: messages that any component can send directly to the [`Player`], the state that all panels share.
 
 use super::{PlaybackHold, Player, Speed, ViewId};
-use crate::raft::NodeId;
-use crate::sim::SimTime;
-use crate::view::commands::{self, Command, CommandTarget, Direction};
+use quorum_raft::NodeId;
+use quorum_sim::SimTime;
+use quorum_view::commands::{self, Command, CommandTarget, Direction};
 
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum PlayerMessage {

@@ -1,12 +1,12 @@
 //! The global dispatcher: any component can send a message to the root component, without a callback in its props.
 
 use super::ViewId;
-use crate::cluster::{ClientId, OperationId};
-use crate::script::BlockView;
-use crate::timeline::Position;
-use crate::view::commands::CommandTarget;
-use crate::view::inspector::why::Topic;
-use crate::view::playground::ClientCommand;
+use quorum_cluster::{ClientId, OperationId};
+use quorum_script::BlockView;
+use quorum_timeline::Position;
+use quorum_view::commands::CommandTarget;
+use quorum_view::inspector::why::Topic;
+use quorum_view::playground::ClientCommand;
 use yew::Callback;
 
 /// A message type that any component can send to the root component through [`dispatcher`].
@@ -52,7 +52,6 @@ pub enum Navigation {
 
 /// A button that every screen has. `pages/page/input.rs` passes it to the tool that handles it on the current route.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-#[non_exhaustive]
 pub enum Control {
     PlayOrPause,
     /// Steps forward (`true`) or back.

@@ -2,12 +2,12 @@
 //! applies them afterwards, and leaves those that need browser APIs to the root component.
 
 use super::{Dispatch, Navigation, ViewId, dispatcher};
-use crate::cluster::WorldOptions;
-use crate::timeline::{Position, Session};
 use crate::ui::storage::{StoredConsole, StoredRun};
-use crate::view::commands::CommandTarget;
-use crate::view::incident::IncidentPlayback;
-use crate::view::scenarios::CaptionedRun;
+use quorum_cluster::WorldOptions;
+use quorum_incident_view::IncidentPlayback;
+use quorum_timeline::{Position, Session};
+use quorum_view::commands::CommandTarget;
+use quorum_view::scenarios::CaptionedRun;
 use serde_json::Value;
 use yew::Callback;
 

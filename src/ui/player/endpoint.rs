@@ -1,7 +1,7 @@
 //! The member that receives the console's commands, and the requests of a screen's only form.
 
 use super::Player;
-use crate::raft::NodeId;
+use quorum_raft::NodeId;
 
 pub(super) struct EndpointChoice {
     member: NodeId,

@@ -2,9 +2,9 @@
 //! responsive and *Pause* cancels it.
 
 use super::Player;
-use crate::cluster::OperationId;
-use crate::sim::SimTime;
-use crate::timeline::Position;
+use quorum_cluster::OperationId;
+use quorum_sim::SimTime;
+use quorum_timeline::Position;
 
 /// The point at which a fast-forward stops.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
@@ -83,9 +83,9 @@ impl Player {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::cluster::{Action, WorldOptions};
-    use crate::raft::NodeId;
-    use crate::timeline::Session;
+    use quorum_cluster::{Action, WorldOptions};
+    use quorum_raft::NodeId;
+    use quorum_timeline::Session;
 
     fn paused_player() -> Player {
         Player::new_paused(Session::new(WorldOptions::with_members(25), 7).unwrap())

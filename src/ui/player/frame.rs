@@ -1,9 +1,9 @@
 //! [`SharedFrame`]: the view model of one moment, in a form that is cheap to pass as props.
 
-use crate::raft::{Index, NodeId};
-use crate::sim::SimTime;
 use crate::ui::scheduler::{Shared, SharedList};
-use crate::view::{
+use quorum_raft::{Index, NodeId};
+use quorum_sim::SimTime;
+use quorum_view::{
     ClientView, FlightView, Frame, LinkView, LogRow, LossView, MemberView, Names, RecentEvent,
     TextSpan, TimedFaultView, Vitals,
 };

@@ -1,7 +1,7 @@
 //! Highlights: the members, links, log entries and UI parts that the current lesson text refers to.
 
-use crate::lessons::{Highlight, UiPart};
-use crate::raft::{Index, NodeId};
+use quorum_lessons::{Highlight, UiPart};
+use quorum_raft::{Index, NodeId};
 
 #[derive(Clone, PartialEq, Debug, Default)]
 pub struct Highlights {

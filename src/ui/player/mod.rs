@@ -38,23 +38,23 @@ pub use permissions::{Permission, Permissions};
 pub use playback::{PauseReason, Playback, PlaybackHold, Speed};
 pub use policy::{BlockMode, CardPlacement, Exports, Policy, StageCorners, StepMode, WhyPlacement};
 pub use script_playback::{ScriptPlayback, script_slice};
-pub use selection::{DURATION_INPUT_SPEC, START_TIME_INPUT_SPEC, Selection, parse_number_input};
+pub use selection::{DURATION_INPUT_SPEC, START_TIME_INPUT_SPEC, Selection};
 pub use tool::{CachedTool, Lifecycle, RefreshFrequency, Tool};
 pub use view_id::{PageArea, ViewId, ViewInfo};
 pub use why::WhyQuery;
 
-use crate::cluster::{Action, ActionError};
-use crate::raft::Index;
-use crate::sim::SimTime;
-use crate::timeline::{BranchId, Session};
 use crate::ui::storage::SavedWork;
-use crate::view::Wording;
-use crate::view::incident::IncidentPlayback;
-use crate::view::inspector::why::Topic;
-use crate::view::narrator::{EntryNaming, Narration};
-use crate::view::scenarios::ScriptUsage;
-use crate::words::{key, language, tr, tr_with};
 use endpoint::EndpointChoice;
+use quorum_cluster::{Action, ActionError};
+use quorum_incident_view::IncidentPlayback;
+use quorum_raft::Index;
+use quorum_sim::SimTime;
+use quorum_timeline::{BranchId, Session};
+use quorum_view::Wording;
+use quorum_view::inspector::why::Topic;
+use quorum_view::narrator::{EntryNaming, Narration};
+use quorum_view::scenarios::ScriptUsage;
+use quorum_words::{key, language, tr, tr_with};
 use selected::Selected;
 use std::{fmt::Display, rc::Rc};
 use transport::Pacing;
@@ -300,7 +300,7 @@ impl Player {
 impl Player {
     /// Creates a player with a three-member cluster and a fixed seed.
     pub fn for_test() -> Player {
-        let options = crate::cluster::WorldOptions::with_members(3);
+        let options = quorum_cluster::WorldOptions::with_members(3);
         Player::new(Session::new(options, 7).unwrap())
     }
 

@@ -2,8 +2,8 @@
 
 use super::selected::Selected;
 use super::{PauseReason, Playback, Player, ViewId, WhyQuery};
-use crate::timeline::Position;
-use crate::view::incident::IncidentPlayback;
+use quorum_incident_view::IncidentPlayback;
+use quorum_timeline::Position;
 use std::mem::swap;
 
 #[derive(Default)]

@@ -1,11 +1,11 @@
 //! Partitions and heals the network, for the *Partition* button, the cards and the gestures on the stage.
 
 use super::{Player, ViewId};
-use crate::cluster::{Action, Address, LinkFault, Links};
-use crate::raft::NodeId;
-use crate::view::playground::{ClientSettings, partition_action};
-use crate::view::stage::partition_lines::has_partial_cuts;
-use crate::words::tr;
+use quorum_cluster::{Action, Address, LinkFault, Links};
+use quorum_raft::NodeId;
+use quorum_view::playground::{ClientSettings, partition_action};
+use quorum_view::stage::partition_lines::has_partial_cuts;
+use quorum_words::tr;
 
 impl Player {
     pub fn has_cut_link(&self) -> bool {

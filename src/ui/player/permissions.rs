@@ -1,6 +1,6 @@
 //! Permissions: a host page can restrict what the user may do in an embedded cluster.
 
-use crate::cluster::Action;
+use quorum_cluster::Action;
 
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum Permission {
@@ -68,11 +68,11 @@ impl Permissions {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::cluster::{ClientId, WorldOptions};
-    use crate::raft::NodeId;
-    use crate::timeline::Session;
     use crate::ui::player::Player;
-    use crate::view::commands::{Command, CommandTarget};
+    use quorum_cluster::{ClientId, WorldOptions};
+    use quorum_raft::NodeId;
+    use quorum_timeline::Session;
+    use quorum_view::commands::{Command, CommandTarget};
 
     #[test]
     fn write_permission_does_not_allow_temporary_crash() {

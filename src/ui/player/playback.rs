@@ -1,8 +1,8 @@
 //! Playback state and speeds: converts elapsed wall-clock time to simulated time.
 
 use crate::ui::scheduler::MAX_WALL_US_PER_FRAME;
-use crate::view::auto_speed::SpeedLevel;
-use crate::words::tr;
+use quorum_view::auto_speed::SpeedLevel;
+use quorum_words::tr;
 
 /// The speeds, slowest first, as numerator and denominator.
 const SPEED_RATIOS: [(u32, u32); 13] = [
@@ -145,7 +145,6 @@ pub enum PlaybackHold {
 
 /// A reason to suspend playback, which resumes by itself once no reason is left.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-#[non_exhaustive]
 pub enum PauseReason {
     /// The user is dragging the playhead.
     Scrubbing,

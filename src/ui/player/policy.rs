@@ -1,12 +1,11 @@
 //! [`Policy`]: the behaviour that a route asks of the tools. Tools read it instead of asking which screen they are on.
 
-use crate::cluster::ClientId;
 use crate::ui::storage::RunSlot;
-use crate::view::narrator::EntryNaming;
-use crate::view::playground::CLIENT_IDS;
+use quorum_cluster::ClientId;
+use quorum_view::narrator::EntryNaming;
+use quorum_view::playground::CLIENT_IDS;
 
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-#[non_exhaustive]
 pub struct Policy {
     /// The clients that have a form.
     pub clients: &'static [ClientId],
@@ -35,7 +34,6 @@ pub struct Policy {
 
 /// The place of a code block, which its host page reports. The host page sets the block's size, and the app fits it.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-#[non_exhaustive]
 pub enum BlockMode {
     /// In the text of a page.
     Inline,
@@ -78,7 +76,6 @@ impl Policy {
 
 /// The unit of *Step*.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-#[non_exhaustive]
 pub enum StepMode {
     /// A sentence of the status line.
     Sentence,
@@ -88,7 +85,6 @@ pub enum StepMode {
 
 /// The place of the open card. One that doesn't fit on the stage is docked beside or below it.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-#[non_exhaustive]
 pub enum CardPlacement {
     /// The route has no cards.
     None,
@@ -104,7 +100,6 @@ pub enum CardPlacement {
 
 /// The place of the answer to *Why?*.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-#[non_exhaustive]
 pub enum WhyPlacement {
     /// The route has no *Why?*.
     None,
@@ -116,7 +111,6 @@ pub enum WhyPlacement {
 
 /// The controls that cover the stage's upper corners.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-#[non_exhaustive]
 pub enum StageCorners {
     Free,
     /// The view switch and the network button, on a screen whose inspector and shortcuts act on the selection.
@@ -127,7 +121,6 @@ pub enum StageCorners {
 
 /// The content that can be printed or saved as an image.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-#[non_exhaustive]
 pub enum Exports {
     /// No image, and the browser prints the page as it is.
     None,

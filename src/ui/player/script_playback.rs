@@ -1,13 +1,12 @@
 //! Plays a recorded script step by step, for the workbench's scenarios and the playground's.
 
 use super::Player;
-use crate::timeline::{BranchId, Position};
 use crate::ui::browser::unix_time_us;
-use crate::view::scenarios::{ScriptProgress, ScriptTimeline, script_progress};
+use quorum_timeline::{BranchId, Position};
+use quorum_view::scenarios::{ScriptProgress, ScriptTimeline, script_progress};
 
 /// The place of a scripted run in the player's session, and the playhead's progress through it.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-#[non_exhaustive]
 pub struct ScriptPlayback {
     /// The branch that holds the scripted run. The user may have deleted it.
     pub branch: BranchId,

@@ -1,12 +1,12 @@
 //! Changes to the selection, which keep its commands and its message in line with the run.
 
 use super::{Player, Selection, ViewId};
-use crate::cluster::ActionError;
-use crate::raft::NodeId;
-use crate::timeline::Session;
 use crate::ui::scheduler::Shared;
-use crate::view::commands::{self, CommandTarget, Direction};
-use crate::view::{MessageView, message_view};
+use quorum_cluster::ActionError;
+use quorum_raft::NodeId;
+use quorum_timeline::Session;
+use quorum_view::commands::{self, CommandTarget, Direction};
+use quorum_view::{MessageView, message_view};
 
 pub(super) struct Selected {
     selection: Shared<Selection>,

@@ -1,14 +1,14 @@
 //! The selected member, link, client or message, with its available commands and their inputs. Uses no browser API.
 
-use crate::cluster::{Action, World};
-use crate::raft::NodeId;
-use crate::timeline::Session;
-use crate::view::Scene;
-use crate::view::commands::{
+use quorum_cluster::{Action, World};
+use quorum_raft::NodeId;
+use quorum_timeline::Session;
+use quorum_view::Scene;
+use quorum_view::commands::{
     self, Command, CommandTarget, CommandView, Direction, NumberError, NumberSpec, Parameter, Unit,
     parse_number,
 };
-use crate::words::{Key, key, tr};
+use quorum_words::{Key, key, tr};
 use std::collections::BTreeMap;
 
 /// An hour: the longest duration of a temporary fault, and the latest start time of a scheduled one.
@@ -100,7 +100,7 @@ impl Selection {
         if !self.start_time_input.trim().is_empty() {
             let at =
                 parse_number_input(&self.start_time_input, &START_TIME_INPUT_SPEC)?.unsigned_abs();
-            action = action.at(crate::sim::SimTime(at));
+            action = action.at(quorum_sim::SimTime(at));
         }
         Ok(action)
     }
@@ -146,8 +146,8 @@ pub fn parse_number_input(text: &str, spec: &NumberSpec) -> Result<i64, String> 
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::cluster::WorldOptions;
-    use crate::sim::DiskOptions;
+    use quorum_cluster::WorldOptions;
+    use quorum_sim::DiskOptions;
 
     #[test]
     fn typed_values_override_defaults() {

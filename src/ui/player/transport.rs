@@ -2,12 +2,12 @@
 
 use super::fast_forward::FastForward;
 use super::{PlaybackHold, Player};
-use crate::cluster::ClientId;
-use crate::sim::SimTime;
-use crate::timeline::Position;
 use crate::ui::scheduler::NextChanges;
-use crate::view::narrator::{ReadingTimer, step_to_next_sentence, step_to_previous_sentence};
-use crate::view::{Scene, kubernetes};
+use quorum_cluster::ClientId;
+use quorum_sim::SimTime;
+use quorum_timeline::Position;
+use quorum_view::narrator::{ReadingTimer, step_to_next_sentence, step_to_previous_sentence};
+use quorum_view::{Scene, kubernetes};
 
 /// The number of steps to simulate before checking whether to yield to the browser: about 1 ms with 25 members.
 const BATCH_STEPS: u64 = 50;

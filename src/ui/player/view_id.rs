@@ -1,6 +1,6 @@
 //! IDs and metadata of views: the panels, tabs and dialogs that the user can open. `tools/mod.rs` registers each.
 
-use crate::words::Key;
+use quorum_words::Key;
 
 /// An area of the page layout. In small windows, some areas open as sheets that cover the stage (cluster diagram).
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]

@@ -2,14 +2,14 @@
 
 use super::{Highlights, Permission, Player, RefreshFrequency, SharedFrame};
 use crate::ui::scheduler::Shared;
-use crate::view::commands::CommandTarget;
-use crate::view::kubernetes::{KubernetesView, kubernetes_view};
-use crate::view::narrator::{Narration, narrate_with};
-use crate::view::playground;
-use crate::view::replication::{self, ReplicationView, ShownKey, ValueLabeller};
-use crate::view::request_form::RequestRow;
-use crate::view::stage::LookAhead;
-use crate::view::{Frame, WriteAvailability};
+use quorum_view::commands::CommandTarget;
+use quorum_view::kubernetes::{KubernetesView, kubernetes_view};
+use quorum_view::narrator::{Narration, narrate_with};
+use quorum_view::playground;
+use quorum_view::replication::{self, ReplicationView, ShownKey, ValueLabeller};
+use quorum_view::request_form::RequestRow;
+use quorum_view::stage::LookAhead;
+use quorum_view::{Frame, WriteAvailability};
 
 /// The store revision up to which each member's keys are counted, which takes too long for a large store.
 const MAX_COUNTED_REVISION: u64 = 1_000;

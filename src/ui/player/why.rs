@@ -1,9 +1,8 @@
 //! The question that *Why?* answers.
 
-use crate::view::inspector::why::Topic;
+use quorum_view::inspector::why::Topic;
 
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Default)]
-#[non_exhaustive]
 pub enum WhyQuery {
     /// No question. The panel suggests some.
     #[default]

@@ -1,8 +1,8 @@
 //! The course and the FAQ, parsed from the files of `lessons/` and `questions/` and checked for consistency.
 
-use crate::lessons::{Lesson, compare_translation};
-use crate::view::lesson::{ClusterState, FaqScene, faq_scenes, lint_faq};
-use crate::words::{Language, language};
+use quorum_lesson_view::{ClusterState, FaqScene, faq_scenes, lint_faq};
+use quorum_lessons::{Lesson, compare_translation};
+use quorum_words::{Language, language};
 use serde::Deserialize;
 use serde::de::DeserializeOwned;
 use std::collections::BTreeMap;

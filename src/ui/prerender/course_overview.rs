@@ -3,7 +3,7 @@
 
 use super::content::{Group, LessonDocument, SiteContent};
 use super::translated::per_language;
-use crate::words::tr;
+use quorum_words::tr;
 use yew::prelude::*;
 
 pub(super) fn view_content_counts(content: &SiteContent) -> Html {

@@ -7,8 +7,8 @@ use crate::ui::pages::{Page, PlaygroundRoute};
 use crate::ui::player::{Player, StageCorners};
 use crate::ui::scheduler::FrozenAt;
 use crate::ui::tools::stage;
-use crate::view::playground::TOUR_CLUSTER_SIZE;
-use crate::words::tr;
+use quorum_view::playground::TOUR_CLUSTER_SIZE;
+use quorum_words::tr;
 use yew::prelude::*;
 
 /// The CSS class and pixel size of the desktop and phone cluster diagrams. CSS shows one, scaled to the window.

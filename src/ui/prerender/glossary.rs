@@ -4,9 +4,9 @@ use super::content::{LessonDocument, SiteContent};
 use super::faq::draw_plain_cluster;
 use super::static_page::PageDraft;
 use crate::ui::tools::lesson::view_term_name;
-use crate::view::lesson::{TermIntroduction, introductions};
-use crate::words::glossary::{Term, terms};
-use crate::words::{language, slug, tr};
+use quorum_lesson_view::{TermIntroduction, introductions};
+use quorum_words::glossary::{Term, terms};
+use quorum_words::{language, slug, tr};
 use yew::prelude::*;
 
 pub(super) fn glossary_page(content: &SiteContent) -> PageDraft {

@@ -10,7 +10,7 @@ use super::translated::per_language;
 use super::{set_language, stage_placeholder};
 use crate::ui::components::render_to_string;
 use crate::ui::layout::{Section, TopBar, next_language, view_share_button};
-use crate::words::{Key, Language, key, tr};
+use quorum_words::{Key, Language, key, tr};
 use yew::prelude::*;
 
 /// Fills in the `index.html` template. Replaces placeholder comments such as `<!-- The course -->` with generated HTML,

@@ -5,10 +5,10 @@ use super::faq::draw_plain_cluster;
 use super::rich_text::{view_backticked, view_blocks, view_inline, view_spans};
 use super::static_page::{PageDraft, StaticPage};
 use super::urls::{app_url, page_url_suffix};
-use crate::lessons::{Block, Lesson, Question, Step, step_epilogues, step_takeaways};
 use crate::ui::tools::lesson::view_key_terms;
-use crate::view::lesson::introduced_terms;
-use crate::words::{language, tr};
+use quorum_lesson_view::introduced_terms;
+use quorum_lessons::{Block, Lesson, Question, Step, step_epilogues, step_takeaways};
+use quorum_words::{language, tr};
 use yew::prelude::*;
 
 /// Renders the page of each lesson in the current language.

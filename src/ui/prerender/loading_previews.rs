@@ -12,8 +12,8 @@ use crate::ui::pages::{
 };
 use crate::ui::scheduler::Shared;
 use crate::ui::tools::lesson;
-use crate::view::embed::roles_url_value;
-use crate::words::{Language, language, tr};
+use quorum_sharing::embed::roles_url_value;
+use quorum_words::{Language, language, tr};
 use serde_json::{Value, json};
 use yew::html;
 

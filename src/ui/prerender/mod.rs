@@ -25,9 +25,9 @@ mod urls;
 
 use crate::ui::components::render_to_string;
 use crate::ui::pages::chunks;
-use crate::view::playground::TOUR_CLUSTER_SIZE;
-use crate::words::Language;
 use content::{Files, SiteContent};
+use quorum_view::playground::TOUR_CLUSTER_SIZE;
+use quorum_words::Language;
 use serde::{Deserialize, Serialize};
 use static_page::StaticPage;
 use std::pin::Pin;

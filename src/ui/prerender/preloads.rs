@@ -3,7 +3,7 @@
 use crate::ui::pages::route_for;
 use crate::ui::player::Chunk;
 use crate::ui::router::RouteId;
-use crate::words::Language;
+use quorum_words::Language;
 
 /// Pairs of a condition and a chunk's name. A condition is `route:NAME`, `language:TAG`, or a URL parameter of `chunk_table!`.
 pub type Preloads = Vec<(String, &'static str)>;

@@ -2,9 +2,9 @@
 //! app. Links that would highlight part of the simulation become bold text.
 
 use super::urls::{app_url, page_url_suffix};
-use crate::lessons::{Block, Link, StyledSpan, Text};
 use crate::ui::tools::lesson::parse_code_spans;
-use crate::words::{Key, TemplatePart, language, template_parts};
+use quorum_lessons::{Block, Link, StyledSpan, Text};
+use quorum_words::{Key, TemplatePart, language, template_parts};
 use yew::prelude::*;
 
 pub(super) fn view_blocks(text: &Text) -> Html {

@@ -1,12 +1,12 @@
 //! The texts that the site search covers, as plain data. `scripts/site/search.mjs` turns them into an index.
 
 use super::content::{FaqQuestion, LessonDocument, SiteContent};
-use crate::lessons::{Block, Step, StyledSpan, Text, step_epilogues};
-use crate::script::BlockView;
-use crate::view::playground::experiments::EXPERIMENTS;
-use crate::view::scenarios::listed_groups;
-use crate::words::glossary::terms;
-use crate::words::{language, slug, tr};
+use quorum_lessons::{Block, Step, StyledSpan, Text, step_epilogues};
+use quorum_script::BlockView;
+use quorum_view::playground::experiments::EXPERIMENTS;
+use quorum_view::scenarios::listed_groups;
+use quorum_words::glossary::terms;
+use quorum_words::{language, slug, tr};
 use serde::Serialize;
 use std::collections::BTreeMap;
 

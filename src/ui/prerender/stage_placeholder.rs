@@ -1,11 +1,11 @@
 //! A static, scalable stand-in for the stage (cluster diagram), shown until the app or an embedded app has loaded.
 
-use crate::raft::NodeId;
 use crate::ui::components::{crash_cross, leader_crown};
 use crate::ui::player::StageCorners;
 use crate::ui::tools::stage::{layout_members, zoom_for_size};
-use crate::view::stage::geometry::{Point, format_coord, ring_angle};
-use crate::view::stage::partition_lines::polyline;
+use quorum_raft::NodeId;
+use quorum_view::stage::geometry::{Point, format_coord, ring_angle};
+use quorum_view::stage::partition_lines::polyline;
 use serde_json::json;
 use yew::prelude::*;
 

@@ -4,7 +4,7 @@ use super::rich_text::split_first_sentence;
 use super::urls::page_url_suffix;
 use crate::ui::components::render_to_string;
 use crate::ui::layout::{Section, TopBar, next_language};
-use crate::words::{Language, key, language};
+use quorum_words::{Language, key, language};
 use serde::Serialize;
 use yew::prelude::*;
 

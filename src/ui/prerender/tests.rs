@@ -346,7 +346,7 @@ fn glossary_is_sorted_and_links_terms_to_their_lesson_steps() {
     let site = build_site(files).unwrap();
     let page = page_body(&site, "glossary/");
     let names = select(page, "dt", "");
-    assert_eq!(names.len(), crate::words::glossary::terms().len());
+    assert_eq!(names.len(), quorum_words::glossary::terms().len());
     assert!(names.is_sorted_by_key(|name| name.to_lowercase()));
     assert_eq!(
         select(page, "dd a", "href"),

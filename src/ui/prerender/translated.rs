@@ -1,7 +1,7 @@
 //! Markup that contains every language, for the home page. CSS shows one language at a time.
 
 use crate::ui::pages::chunks::translations::set_language;
-use crate::words::Language;
+use quorum_words::Language;
 use yew::prelude::*;
 
 /// Renders `content` once per language, each in a `<span>` with a `lang` attribute.

@@ -1,6 +1,6 @@
 //! URLs between the static pages and into the app.
 
-use crate::words::{Language, language};
+use quorum_words::{Language, language};
 
 /// Returns the file name in the URL of a static page in `language`, such as `pt.html`. Returns an empty string for
 /// English, because the English page is its directory's `index.html`.

@@ -14,7 +14,6 @@ const SCRIPT_PREFIX: &str = "#s=";
 const INCIDENT_PREFIX: &str = "#n=";
 
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-#[non_exhaustive]
 pub enum RouteId {
     /// The playground with the top bar, the course and the FAQ.
     Home,
@@ -35,7 +34,6 @@ pub enum RouteId {
 
 /// The origin of a scenario with captions.
 #[derive(Clone, PartialEq, Eq, Debug)]
-#[non_exhaustive]
 pub enum ScenarioSource {
     /// The text of an author's script.
     Script(String),
@@ -81,7 +79,6 @@ impl RouteId {
 
 /// A route with its content and settings: everything that a URL says.
 #[derive(Clone, PartialEq, Eq, Debug)]
-#[non_exhaustive]
 pub struct Location {
     pub route: RouteId,
     /// The parameters, except those that only select a route. A lesson in the fragment is here too, as `lesson`.

@@ -4,7 +4,7 @@ use super::RouteId::{
     self, Embed, Home, Incident, Lesson, LogEditor, Member, Notes, Playground, Submissions,
     Workbench,
 };
-use crate::script::BlockView;
+use quorum_script::BlockView;
 
 /// The panels that `show` can list.
 pub const PANEL_NAMES: [&str; 4] = ["log", "write", "console", "timeline"];
@@ -13,7 +13,6 @@ pub const ALWAYS_ON_WORDS: [&str; 3] = ["stage", "play", ""];
 
 /// The values that a parameter accepts.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-#[non_exhaustive]
 pub enum ValueType {
     /// Any text, or none. The code that uses the value reports its errors.
     Text,
@@ -33,7 +32,6 @@ pub enum ValueType {
 
 /// The time for which a parameter stays in the URL.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-#[non_exhaustive]
 pub enum Lifetime {
     /// Until a reload can resume the run or the lesson from storage. The parameter describes its start.
     Start,
@@ -44,7 +42,6 @@ pub enum Lifetime {
 
 /// The route of a URL that has only this parameter.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-#[non_exhaustive]
 pub enum Opens {
     /// A route that `Location::select_route` chooses by this parameter.
     OwnRoute,
@@ -53,7 +50,6 @@ pub enum Opens {
     Home,
 }
 
-#[non_exhaustive]
 pub struct ParameterInfo {
     pub name: &'static str,
     pub value_type: ValueType,
@@ -69,7 +65,6 @@ macro_rules! parameters {
     ($($variant:ident $name:literal $value_type:expr, $routes:expr, $lifetime:ident, $opens:ident, $is_attribute:literal;)*) => {
         /// A URL parameter that the app knows. `docs/embedding.md` describes each.
         #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Debug)]
-        #[non_exhaustive]
         pub enum Parameter { $($variant,)* }
 
         impl Parameter {

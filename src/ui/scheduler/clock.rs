@@ -5,9 +5,9 @@
 //! produce an extra frame.
 
 use super::{Animator, FrameSchedule};
-use crate::sim::SimTime;
 use crate::ui::browser::now_ms;
 use gloo_timers::callback::Timeout;
+use quorum_sim::SimTime;
 use yew::Callback;
 
 /// The delay between advancing the simulation and re-rendering: long enough for the browser to paint a frame.

@@ -11,7 +11,7 @@
 //!   ten times when a role changes, when a log advances after an idle period, or when messages are too fast to follow.
 //!   User input is applied at the simulated time on screen, and is rendered immediately.
 //! - **The stage (cluster diagram) looks ahead.** A copy of the simulation runs until after the next render
-//!   ([`crate::view::stage::LookAhead`]), so that future messages can be rendered hidden and start on time, and the
+//!   ([`quorum_view::stage::LookAhead`]), so that future messages can be rendered hidden and start on time, and the
 //!   next role change can schedule a render. Nothing else uses these predictions.
 //! - **The simulation advances in slices of at most one screen frame** ([`FrameClock`]), so input stays responsive. A
 //!   machine that is too slow falls behind. The browser may paint between a slice and its render. A render is never

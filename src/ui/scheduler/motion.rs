@@ -4,11 +4,11 @@
 //! position or text directly in the DOM on each clock tick, or starts a Web Animation if the movement is linear.
 //! An election timer that runs fast is also redrawn on each animation frame between the ticks.
 
-use crate::sim::SimTime;
 use crate::ui::browser::{self, LinearMotion};
-use crate::view::TimerView;
-use crate::view::stage::geometry::{Point, arc, elapsed_fraction, flight_fraction, format_coord};
-use crate::view::timeline::Window;
+use quorum_sim::SimTime;
+use quorum_view::TimerView;
+use quorum_view::stage::geometry::{Point, arc, elapsed_fraction, flight_fraction, format_coord};
+use quorum_view::timeline::Window;
 use std::cell::RefCell;
 use std::collections::BTreeMap;
 use std::ops::RangeInclusive;

@@ -1,9 +1,8 @@
 //! Compares runs by their actions. Runs have no ids, because two tabs can continue the same run differently.
 
-use crate::timeline::{RecordedAction, Saved};
+use quorum_timeline::{RecordedAction, Saved};
 
 /// A run without regard to its playhead, its duration and the names of its branches.
-#[non_exhaustive]
 pub struct RunActions(Saved);
 
 impl RunActions {

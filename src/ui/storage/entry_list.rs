@@ -1,7 +1,6 @@
 //! Stored lists of `name:value` entries, separated by spaces. Lesson progress and quiz scores have this form.
 
 #[derive(Clone, PartialEq, Eq, Debug, Default)]
-#[non_exhaustive]
 pub struct EntryList(pub String);
 
 impl EntryList {

@@ -23,7 +23,6 @@ use super::browser::{student_key_prefix, unix_time_us, window};
 use area::BrowserArea;
 use std::rc::Rc;
 
-#[non_exhaustive]
 pub struct RunStore {
     /// The runs that are transient, or that didn't fit in `tab`.
     memory: Rc<dyn StorageArea>,

@@ -1,11 +1,10 @@
 //! The storage keys of a route's run.
 
 use super::{RunActions, StorageArea};
-use crate::timeline::Saved;
+use quorum_timeline::Saved;
 
 /// A place for one run, from which a reload resumes it.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-#[non_exhaustive]
 pub enum RunSlot {
     Workbench,
     Lesson,
@@ -89,7 +88,6 @@ pub struct StoredConsole {
 }
 
 #[derive(Clone, PartialEq, Eq, Debug)]
-#[non_exhaustive]
 pub struct StoredRun {
     pub slot: RunSlot,
     /// The encoded session.

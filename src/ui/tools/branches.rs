@@ -1,16 +1,15 @@
 //! The branches panel: switches, renames, compares and deletes the branches of a simulation run.
 
-use crate::timeline::{BranchError, BranchId};
 use crate::ui::components::{button, close_button, glossary_term_button, input_value, on_click};
 use crate::ui::player::{Navigation, Permission, Player, Tool, ViewId, dispatcher};
 use crate::ui::scheduler::{Memo, memo};
-use crate::view::Wording;
-use crate::view::timeline::{self, BranchView};
-use crate::words::{key, tr};
+use quorum_timeline::{BranchError, BranchId};
+use quorum_view::Wording;
+use quorum_view::timeline::{self, BranchView};
+use quorum_words::{key, tr};
 use yew::prelude::*;
 
 #[derive(Clone, PartialEq, Debug)]
-#[non_exhaustive]
 pub enum Message {
     Switch(BranchId),
     Rename(BranchId, String),
@@ -173,9 +172,9 @@ fn view_row(branch: &BranchView, state: &State) -> Html {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::cluster::{Action, WorldOptions};
-    use crate::raft::NodeId;
-    use crate::timeline::{Position, Session};
+    use quorum_cluster::{Action, WorldOptions};
+    use quorum_raft::NodeId;
+    use quorum_timeline::{Position, Session};
 
     #[test]
     fn branches_are_renamed_compared_and_deleted() {

@@ -1,12 +1,12 @@
 //! The cluster export tool: shows, copies and downloads the files that start the simulated cluster with real etcd.
 
-use crate::timeline::BranchId;
 use crate::ui::browser::copy_field;
 use crate::ui::components::{button, copy_status_text, input_value, segment_button};
 use crate::ui::player::{Effect, Player, Tool, ViewId, dispatcher};
 use crate::ui::router::RouteId;
-use crate::view::cluster_export::{ClusterExport, ExportTarget, File, export_cluster};
-use crate::words::{Language, language, tr};
+use quorum_timeline::BranchId;
+use quorum_words::{Language, language, tr};
+use quorum_workbench::cluster_export::{ClusterExport, ExportTarget, File, export_cluster};
 use yew::prelude::*;
 
 #[derive(Clone, PartialEq, Eq, Debug)]
@@ -131,8 +131,8 @@ fn view_target_picker(selected: ExportTarget) -> Html {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::cluster::Action;
-    use crate::raft::NodeId;
+    use quorum_cluster::Action;
+    use quorum_raft::NodeId;
 
     fn player_with_export_open() -> Player {
         let mut player = Player::for_test();
@@ -171,7 +171,7 @@ mod tests {
         assert!(player.try_action(Action::Crash { member }, ViewId::Stage));
         player.session.advance(1_000_000);
         assert!(download(&mut state, &player).1.contains(crash));
-        player.seek_time(crate::sim::SimTime(500_000));
+        player.seek_time(quorum_sim::SimTime(500_000));
         assert!(!download(&mut state, &player).1.contains(crash));
     }
 

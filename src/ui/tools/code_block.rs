@@ -4,13 +4,12 @@ use crate::ui::browser::copy_field;
 use crate::ui::components::{button, copy_status_text};
 use crate::ui::player::{Chunk, Effect, Player, Tool, ViewId, dispatcher, script_slice};
 use crate::ui::router::{Location, ScenarioSource};
-use crate::view::notes::{BlockWriter, built_in_script};
-use crate::view::scenarios::code_block;
-use crate::words::{Key, key, tr};
+use quorum_sharing::notes::{BlockWriter, built_in_script};
+use quorum_view::scenarios::code_block;
+use quorum_words::{Key, key, tr};
 use yew::prelude::*;
 
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-#[non_exhaustive]
 pub enum Message {
     /// Does the next slice of writing and checking the script.
     ContinueWriting,
@@ -29,7 +28,6 @@ enum Offer {
 }
 
 #[derive(Default)]
-#[non_exhaustive]
 pub struct State {
     /// The content of the tab, while it is open.
     offer: Option<Offer>,

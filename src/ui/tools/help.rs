@@ -3,8 +3,8 @@
 use crate::ui::browser::{load_local, save_local, static_pages_url};
 use crate::ui::components::{Dialog, close_button, icon_button, view_legend};
 use crate::ui::player::{Navigation, ViewId, dispatcher};
-use crate::view::lesson::glossary_url;
-use crate::words::{Key, tr};
+use quorum_lesson_view::glossary_url;
+use quorum_words::{Key, tr};
 use std::sync::atomic::{AtomicBool, Ordering::Relaxed};
 use yew::prelude::*;
 

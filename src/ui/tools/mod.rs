@@ -8,7 +8,7 @@
 //! - `view` renders the `State` as `Html`. It is the trait method for a sidebar tool, and a free function otherwise.
 //!
 //! Tools never import each other. To affect another tool, `update` emits an effect with [`Player::emit`], and `pages`
-//! applies it. A view model of more than a few lines belongs in the module of the same name in [`crate::view`].
+//! applies it. A view model of more than a few lines belongs in the module of the same name in [`quorum_view`].
 //!
 //! **To add a sidebar tool**, add:
 //!
@@ -59,8 +59,8 @@ use super::player::{
     CachedTool, Chunk, Dispatch, Lifecycle, Navigation, PageArea, Player, PlayerMessage, Tool as _,
     ViewId, ViewInfo, impl_dispatch,
 };
-use crate::script::BlockView;
-use crate::words::key;
+use quorum_script::BlockView;
+use quorum_words::key;
 use register_macro::{is_in_chunk, register_tools};
 use std::cell::RefCell;
 use yew::{Callback, Html};

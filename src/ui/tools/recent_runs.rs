@@ -1,21 +1,20 @@
 //! *Recent runs*, and the notices that a run was replaced or can't be saved.
 
-use crate::cluster::Action;
-use crate::kv::Request;
-use crate::timeline::{MAX_BRANCHES, Saved};
 use crate::ui::browser::format_local_time;
 use crate::ui::components::{button, close_button, on_click};
 use crate::ui::player::{Chunk, Effect, Player, Tool};
 use crate::ui::storage::{RunActions, RunSlot, StoredRun};
-use crate::view::replication::{truncate, truncate_key};
-use crate::words::{Key, tr};
+use quorum_cluster::Action;
+use quorum_kv::Request;
+use quorum_timeline::{MAX_BRANCHES, Saved};
+use quorum_view::replication::{truncate, truncate_key};
+use quorum_words::{Key, tr};
 use yew::prelude::*;
 
 /// The maximum width of a key or a value, in monospace columns.
 const MAX_TEXT_WIDTH: usize = 16;
 
 #[derive(Clone, PartialEq, Eq, Debug)]
-#[non_exhaustive]
 pub enum Message {
     /// Opens the run at this index of the list.
     Reopen(usize),
@@ -24,7 +23,6 @@ pub enum Message {
 }
 
 #[derive(Default)]
-#[non_exhaustive]
 pub struct State {
     rows: Vec<RecentRow>,
     /// The run that the notice offers to reopen, and the sentence about it.

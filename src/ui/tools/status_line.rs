@@ -2,8 +2,8 @@
 
 use crate::ui::components::{button, view_spans};
 use crate::ui::player::{Navigation, Player, WhyPlacement};
-use crate::view::narrator::Outlook;
-use crate::words::tr;
+use quorum_view::narrator::Outlook;
+use quorum_words::tr;
 use yew::prelude::*;
 
 /// Renders the status line. `announcement` is the screen reader's text, which changes less often so that speech can

@@ -3,9 +3,10 @@
 use crate::ui::components::{glossary_term_button, on_click, term_style};
 use crate::ui::player::{Navigation, Player, ViewId};
 use crate::ui::scheduler::{Memo, Shared, memo};
-use crate::view::recovery::{DiscardedWrites, discarded_writes};
-use crate::view::{Names, Vitals, WriteAvailability, names::format_duration};
-use crate::words::{key, tr};
+use quorum_view::names::format_duration;
+use quorum_view::recovery::{DiscardedWrites, discarded_writes};
+use quorum_view::{Names, Vitals, WriteAvailability};
+use quorum_words::{key, tr};
 use yew::prelude::*;
 
 pub fn view(player: &Player) -> Html {

@@ -1,10 +1,10 @@
 //! *Export* and *Import* under *Your progress*. Their buttons are in the home page's static HTML.
 
-use crate::timeline::MAX_TEXT;
 use crate::ui::browser::read_text_file;
 use crate::ui::player::{Chunk, Effect, Player, Tool, dispatcher};
-use crate::view::lesson::{ImportError, WorkFile};
-use crate::words::tr;
+use quorum_lesson_view::{ImportError, WorkFile};
+use quorum_timeline::MAX_TEXT;
+use quorum_words::tr;
 use web_sys::File;
 
 const FILE_NAME: &str = "quorum-progress.txt";

@@ -1,8 +1,8 @@
 //! A brute-force linearizability checker that tries every order, as an oracle for the real checker.
 
 use bytes::Bytes;
-use quorum::check::linear::Operation;
-use quorum::check::spec::{Input, Output, Target};
+use quorum_check::linear::Operation;
+use quorum_check::spec::{Input, Output, Target};
 
 /// Returns whether operations on a single register are linearizable. Tries every order, with every subset of the
 /// indeterminate operations, against an independent register model.

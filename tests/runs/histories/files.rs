@@ -3,7 +3,7 @@
 
 use crate::support::files;
 use clap::Parser;
-use quorum::headless::{Arguments, execute};
+use quorum_headless::{Arguments, execute};
 use std::path::PathBuf;
 
 /// Runs `check-history` and returns its exit status and output. The history is passed on standard input, so that the

@@ -4,8 +4,8 @@
 use super::brute_force::is_linearizable;
 use bytes::Bytes;
 use proptest::prelude::*;
-use quorum::check::linear::{BUDGET, Operation, Verdict, check_linearizable};
-use quorum::check::spec::{Compare, Input, ObservedRecord, Output, Relation, Reply, Span, Target};
+use quorum_check::linear::{BUDGET, Operation, Verdict, check_linearizable};
+use quorum_check::spec::{Compare, Input, ObservedRecord, Output, Relation, Reply, Span, Target};
 
 #[derive(Clone, Copy, Debug)]
 enum RegisterOp {

@@ -20,12 +20,10 @@ mod replay;
 mod tests;
 pub mod text;
 
-#[doc(hidden)]
 pub use analysis::LogVerdict;
 pub use analysis::{
     EntryFate, EntryId, Feasibility, GivenLogs, Impossibility, LeaderTerm, LogHistory, WatchGoal,
 };
 pub use input::{LogInput, MAX_INPUT_BYTES};
-#[doc(hidden)]
 pub use notation::Notation;
 pub use replay::{Demonstration, ReplayFailure};

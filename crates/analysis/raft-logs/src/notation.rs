@@ -9,7 +9,6 @@ const MAX_EARLIER_ENTRIES: usize = 30;
 
 /// The names of the members and the index of the first column. The default has S1, S2 and so on, and starts at 1.
 #[derive(Clone, PartialEq, Eq, Debug)]
-#[non_exhaustive]
 pub struct Notation {
     /// The labels as typed. Empty for a log without one.
     labels: Vec<String>,

@@ -22,14 +22,12 @@ const WAIT_LIMIT_STEPS: u32 = 20_000;
 
 /// The engine didn't follow the history, because of options that differ from [`LogHistory::options`].
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-#[non_exhaustive]
 pub struct ReplayFailure;
 
 type ReplayResult<T = ()> = Result<T, ReplayFailure>;
 
 /// A finished run that produces given logs, and may continue to a [`WatchGoal`].
 #[derive(Clone, Debug)]
-#[non_exhaustive]
 pub struct Demonstration {
     pub session: Session,
     /// All terms of the run, including those after the given logs.
@@ -77,7 +75,6 @@ impl LogHistory {
     }
 
     /// Does the same as [`Self::demonstrate`], with the given version of etcd and the names of `notation`.
-    #[doc(hidden)]
     pub fn demonstrate_with(
         &self,
         goal: Option<WatchGoal>,

@@ -3,8 +3,6 @@
 //!
 //! This crate is internal: it is `#[doc(hidden)]`, the `quorum` crate doesn't re-export it, and anything may change.
 
-#![doc(hidden)]
-
 pub mod escapes;
 pub mod filter;
 pub mod grammar;

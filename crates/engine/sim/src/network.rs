@@ -278,7 +278,6 @@ impl<A: Copy + Into<u64>, M: Clone> Network<A, M> {
 
     /// Moves a message's arrival to the later time `arrives`. Returns `false` and changes nothing if the message isn't
     /// in flight, is suspended, or is due no earlier than that.
-    #[doc(hidden)]
     pub fn postpone(&mut self, id: FlightId, arrives: SimTime) -> bool {
         let slot = self.in_flight_index(id).map(|it| &mut self.in_flight[it]);
         let flight = slot.and_then(Option::as_mut);

@@ -170,13 +170,11 @@ behaviour_flags! {
     since 7 {
         /// Returns whether `kubectl delete pod` in a script fails while the database is full. A recording stores the
         /// request, so it doesn't depend on this flag.
-        #[doc(hidden)]
         script_pod_deletion_needs_space,
     }
     since 8 {
         /// Returns whether the response to a heartbeat from an earlier term leaves the leader lease unchanged. If `false`,
         /// it echoes the heartbeat's send time, which can extend the lease of a sender that has restarted and leads again.
-        #[doc(hidden)]
         stale_heartbeat_extends_no_lease,
     }
 }

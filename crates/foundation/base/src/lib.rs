@@ -11,6 +11,7 @@
 mod behaviour;
 pub mod calendar;
 pub mod codec;
+mod enum_table;
 pub mod pasted;
 mod phrase;
 mod quote;

@@ -39,7 +39,6 @@ pub fn parse_with_cleanup<T, E>(
 }
 
 /// Normalizes non-ASCII spaces and straightens curly quotes, as [`parse_with_cleanup`] does. Line numbers are preserved.
-#[doc(hidden)]
 pub fn normalize_typography(text: &str) -> String {
     straighten_quotes(&normalize_spaces(text))
 }

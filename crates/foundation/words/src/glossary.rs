@@ -38,7 +38,6 @@ const FREQUENT_TERM_KEYS: [&str; 14] = [
 
 /// An entry of the glossary, in one language.
 #[derive(Clone, PartialEq, Eq, Debug)]
-#[non_exhaustive]
 pub struct Term {
     /// The catalogue key, which is the same in all languages: `word.quorum`.
     pub key: &'static str,

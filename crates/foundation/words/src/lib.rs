@@ -135,7 +135,6 @@ macro_rules! tr {
 }
 
 /// Converts a placeholder name in `tr!` to a string. A name that contains a dash must be written as a string literal.
-#[doc(hidden)]
 #[macro_export]
 macro_rules! placeholder {
     ($name:ident) => {
@@ -152,7 +151,6 @@ pub fn tr(key: Key) -> &'static str {
 }
 
 /// Returns the translation of a text that is in Rust source, a scenario script or the glossary, or else `english`.
-#[doc(hidden)]
 pub fn tr_source(key: &str, english: &'static str) -> &'static str {
     let translated = Catalogue::current().and_then(|texts| texts.by_key.get(key));
     translated.unwrap_or(&english)
@@ -224,7 +222,6 @@ fn interpolate(text: &'static str, values: &[(&str, &dyn Display)]) -> String {
 }
 
 /// Returns the error message for a lesson whose share link has `length` characters, more than `limit`.
-#[doc(hidden)]
 pub fn lesson_link_too_long(length: usize, limit: usize) -> Phrase {
     phrase!(
         "error.lesson-link",

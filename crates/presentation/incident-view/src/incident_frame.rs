@@ -9,7 +9,7 @@ use quorum_incident::stamp::{self, Timestamp};
 use quorum_incident::{Finding, FindingKind, MemberState, StateInterval, sentences};
 use quorum_raft::{Index, NodeId, Term};
 use quorum_sim::{FlightId, SimTime};
-use quorum_view::internal::flight_view;
+use quorum_view::flights::flight_view;
 use quorum_view::{
     BallotView, FlightView, Frame, LinkView, LogMatrix, LossView, MachineView, MemberView,
     RoleView, TextSpan, Vitals,

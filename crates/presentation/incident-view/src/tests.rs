@@ -4,7 +4,7 @@ use super::*;
 use quorum_cluster::Address;
 use quorum_incident::{IncidentMember, Reader, StateInterval};
 use quorum_script::{Runner, Script, Verdict};
-use quorum_view::internal::member_label;
+use quorum_view::stage::aria_labels::member_label;
 use quorum_view::{RoleView, Scene};
 use std::rc::Rc;
 

@@ -13,7 +13,6 @@ const MAX_SCAN_OPS: usize = 200;
 
 /// A snapshot backup or a data directory.
 #[derive(Clone, PartialEq, Eq, Debug)]
-#[non_exhaustive]
 pub struct FileRow {
     /// The path. It is empty for a backup from the console, whose path only the shell knows.
     pub path: String,

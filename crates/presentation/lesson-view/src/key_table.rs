@@ -6,7 +6,7 @@ use quorum_kv::{Revision, Store};
 use quorum_lessons::{Highlight, Link, UiPart};
 use quorum_raft::{NodeId, Term};
 use quorum_view::inspector::keys::{clipped, escape_bytes};
-use quorum_view::internal::term_of;
+use quorum_view::members::term_of;
 use quorum_words::tr;
 use std::borrow::Cow;
 use std::collections::BTreeMap;
@@ -55,7 +55,6 @@ pub fn build_key_table(world: &World) -> KeyTable {
 }
 
 /// Returns the store of a running member, or else the one on its disk.
-#[doc(hidden)]
 pub fn store_of<'a>(world: &World, member: &'a Member) -> Cow<'a, Store> {
     match member.server() {
         Some(server) => Cow::Borrowed(server.store()),

@@ -19,21 +19,17 @@ mod url;
 mod vocabulary;
 
 pub use animation::story::{SCENE_HEADER, animation_rows};
-#[doc(hidden)]
 pub use animation::{recorder::faq_scenes, scene::*};
 pub use faq_lints::lint_faq;
 pub use file_table::{FileRow, file_rows};
-#[doc(hidden)]
 pub use key_table::store_of;
 pub use key_table::{KeyTable, MentionedRows, build_key_table, mentioned_rows, newest_revision};
 pub use page::{LessonPage, Passage, spoiler_free_script, step_page, step_script};
-#[doc(hidden)]
 pub use quiz_score::{AnswerState, MissedQuestion, QuizScore, TaughtIn};
 pub use rule_impact::{ClientExchange, RuleImpact, rule_impact};
 pub use terms::{TermIntroduction, introduced_terms, introductions, premature_terms};
 pub use timeline::{LeaderBar, LeaderChange, LessonTimeline, leader_changes, timeline};
 pub use url::{faq_url, glossary_url, linked_lesson_name, page_url, source_urls};
-#[doc(hidden)]
 pub use {
     rewind::{Rewind, StudentRun},
     saved_work::{ImportError, LessonProgress, LessonWork, WorkFile},

@@ -7,7 +7,6 @@ use std::fmt::{self, Display, Write};
 
 /// The state of one lesson step's quiz question.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-#[non_exhaustive]
 pub enum AnswerState {
     /// The step has no quiz question.
     NoQuestion,
@@ -60,12 +59,10 @@ impl AnswerState {
 
 /// The state of each step of a lesson. A later answer never changes the number of right first answers.
 #[derive(Clone, PartialEq, Eq, Debug)]
-#[non_exhaustive]
 pub struct QuizScore(Vec<AnswerState>);
 
 /// A quiz question without a right first answer.
 #[derive(Clone, PartialEq, Eq, Debug)]
-#[non_exhaustive]
 pub struct MissedQuestion<'a> {
     /// The zero-based index of the question's step.
     pub step: usize,
@@ -77,7 +74,6 @@ pub struct MissedQuestion<'a> {
 
 /// A link from a correct answer's feedback to a step of another lesson.
 #[derive(Clone, PartialEq, Eq, Debug)]
-#[non_exhaustive]
 pub struct TaughtIn<'a> {
     /// The name of the lesson's folder.
     pub lesson: &'a str,

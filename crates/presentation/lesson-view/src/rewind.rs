@@ -56,7 +56,6 @@ impl VisibleState {
 
 /// A branch on which the student has acted, at the position at which they leave it.
 #[derive(Clone, Debug)]
-#[non_exhaustive]
 pub struct StudentRun {
     branch: BranchId,
     position: Position,
@@ -100,7 +99,6 @@ impl StudentRun {
 
 /// The animation from a [`StudentRun`] to a position in the lesson's run.
 #[derive(Clone, Debug)]
-#[non_exhaustive]
 pub struct Rewind {
     /// The times through which the playhead moves backward, at equal intervals. The student's actions are among them, so
     /// that a long idle period doesn't take up the whole animation.

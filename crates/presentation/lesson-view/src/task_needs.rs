@@ -6,7 +6,6 @@ use quorum_lessons::{Block, Guide, HighlightTarget, Text, UiPart};
 
 /// The controls without which a student can't follow the current task.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Default)]
-#[non_exhaustive]
 pub struct TaskNeeds {
     pub serializable_read: bool,
     pub console: bool,

@@ -6,7 +6,6 @@ use quorum_words::glossary::{Term, find_mentions, lookup};
 
 /// The lesson step at which a course first introduces a glossary term.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-#[non_exhaustive]
 pub struct TermIntroduction {
     pub term: &'static Term,
     /// The index of the lesson in the course.

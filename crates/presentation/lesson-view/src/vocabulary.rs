@@ -15,7 +15,6 @@ pub const FIRST_LESSONS: [&str; 5] = [
 
 /// The terms that the course has introduced by some step. The glossary lists them first.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-#[non_exhaustive]
 pub struct Vocabulary {
     term_count: usize,
 }

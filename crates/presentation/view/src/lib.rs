@@ -20,29 +20,22 @@ mod logs;
 mod model;
 mod requests;
 mod scenes;
-mod sharing;
 #[cfg(test)]
 mod test_support;
 mod text;
-mod workbench;
 
-#[doc(hidden)]
-pub use diagrams::{figure, quorum_table, states};
-pub use diagrams::{sequence, stage, timeline};
+pub use diagrams::{figure, quorum_table, sequence, stage, states, timeline};
 pub use explanations::{certainty, inspector, narrator};
-pub use facts::{auto_speed, kubernetes};
+pub use facts::{
+    auto_speed, flights, heartbeat_steps, kubernetes, playground_setup, unhealthy_cluster,
+};
 pub use forms::{commands, settings};
 pub use guided::{playground, scenarios};
 pub use logs::{log, log_columns, logs_view};
+pub use model::{members, operation_lookup, packets};
 pub use requests::request_form;
 pub use scenes::knowledge;
-#[doc(hidden)]
-pub use sharing::notes;
-pub use sharing::{embed, image_export};
-pub use text::{recovery, rules, wording};
-#[doc(hidden)]
-pub use workbench::membership_change;
-pub use workbench::{cluster_export, planner, search, topology, what_if, worker_tasks};
+pub use text::{recovery, rules, text_layout, wording};
 
 /// The replication of one key, as the stage (cluster diagram) shows it: each member's value, the counts of votes and
 /// acknowledgements, and the sides of a partition.
@@ -64,15 +57,3 @@ pub use text::wording::labels::{
 };
 pub use text::wording::spans::{text_span, tr_spans};
 pub use text::wording::{Wording, names};
-
-/// Building blocks for the `*-view` crates. Not public API.
-#[doc(hidden)]
-pub mod internal {
-    pub use crate::diagrams::sequence::labels::{LabelPlacer, LabelPriority};
-    pub use crate::diagrams::sequence::lanes::{draw_grid_and_lanes, draw_markers};
-    pub use crate::diagrams::sequence::messages::{DeliveryStatus, MessageArrow};
-    pub use crate::diagrams::stage::aria_labels::member_label;
-    pub use crate::facts::flights::flight_view;
-    pub use crate::model::members::term_of;
-    pub use crate::text::wording::labels::client_letter;
-}

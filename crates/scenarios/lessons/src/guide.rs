@@ -162,13 +162,11 @@ impl Guide {
 
     /// Returns the argument with which [`Guide::open_step`] opens the current screen: the step's index, or the number of
     /// steps once the lesson is finished.
-    #[doc(hidden)]
     pub fn screen_index(&self) -> usize {
         self.step + usize::from(self.phase == StepPhase::Finished)
     }
 
     /// Returns the branch on which the student may act in the current step, unless a script is playing.
-    #[doc(hidden)]
     pub fn sandbox_branch(&self) -> Option<BranchId> {
         self.sandbox.as_ref().map(|sandbox| sandbox.branch)
     }

@@ -93,7 +93,6 @@ impl Homework {
     ///
     /// # Errors
     /// Fails if the fragment is longer than [`MAX_LINK`].
-    #[doc(hidden)]
     pub fn to_link_with_time(&self, unix_seconds: u64) -> Result<String, OpenError> {
         // It precedes the work, whose checksum then shows that an email client hasn't cut it.
         let work = format!("&{STUDENT_WORK_PARAM}=");
@@ -103,13 +102,11 @@ impl Homework {
     }
 
     /// Returns the time that [`Homework::to_link_with_time`] has put into a link.
-    #[doc(hidden)]
     pub fn time_in_link(link: &str) -> Option<u64> {
         fragment_param(link, TIME_PARAM)?.parse().ok()
     }
 
     /// Returns the lesson's name from a homework link, even if the link is truncated after it.
-    #[doc(hidden)]
     pub fn lesson_in_link(link: &str) -> Option<String> {
         fragment_param(link.rsplit_once('&')?.0, "lesson")
     }

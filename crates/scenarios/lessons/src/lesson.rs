@@ -58,7 +58,6 @@ impl Lesson {
     }
 
     /// Returns whether `step` uses another cluster than the step before it.
-    #[doc(hidden)]
     pub fn starts_new_cluster(&self, step: usize) -> bool {
         self.cluster_start_index(step) != self.cluster_start_index(step.saturating_sub(1))
     }

@@ -77,7 +77,6 @@ pub use solution_search::{SolutionSearchResult, find_shorter_solution};
 pub use step_epilogue::step_epilogues;
 pub use submission::{Grade, Submission, SubmissionError};
 pub use text::{Block, Link, StyledSpan, Text};
-#[doc(hidden)]
 pub use zip::ZipWriter;
 
 #[cfg(test)]

@@ -6,7 +6,6 @@ use super::text::{StyledSpan, Text};
 
 /// The prose of one lesson step, split by whether every student is sure to see it.
 #[derive(Clone, PartialEq, Eq, Debug, Default)]
-#[non_exhaustive]
 pub struct StepProse {
     /// The 1-based line number of the step's heading.
     pub line: usize,

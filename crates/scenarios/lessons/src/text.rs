@@ -84,7 +84,6 @@ impl Link {
     }
 
     /// Splits the target of a [`Link::Lesson`] into the lesson's name and the one-based step number, if it has one.
-    #[doc(hidden)]
     pub fn split_lesson_target(target: &str) -> (&str, Option<usize>) {
         match target.split_once(STEP_SEPARATOR) {
             Some((name, step)) => (name, step.parse().ok()),

@@ -9,7 +9,6 @@ use std::io::{Write, sink};
 const COMPRESSION_LEVEL: u8 = 6;
 
 /// A ZIP archive that goes to `W` one file at a time.
-#[non_exhaustive]
 pub struct ZipWriter<W> {
     archive: ZipArchiveWriter<W>,
     modified: Option<UtcDateTime>,

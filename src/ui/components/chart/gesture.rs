@@ -1,7 +1,7 @@
 //! Translates pointer, wheel, keyboard and resize events on a chart or timeline into [`Gesture`]s.
 
 use crate::ui::browser::{Listener, SizeObserver};
-use crate::view::stage::geometry::Point;
+use quorum_view::stage::geometry::Point;
 use wasm_bindgen::JsCast;
 use web_sys::Element;
 use yew::prelude::*;

@@ -3,8 +3,8 @@
 use super::ChartScrollAnimation;
 use crate::ui::components::term_style;
 use crate::ui::scheduler::{Memo, MotionKind, Shared, view_animated};
-use crate::view::sequence::{Diagram, GUTTER_WIDTH, Geometry, Shape};
-use crate::view::stage::geometry::format_coord;
+use quorum_view::sequence::{Diagram, GUTTER_WIDTH, Geometry, Shape};
+use quorum_view::stage::geometry::format_coord;
 use yew::prelude::*;
 
 #[derive(PartialEq)]

@@ -1,9 +1,9 @@
 //! Zooming and panning a chart by wheel, drag, pinch and keyboard, independent of the chart's content.
 
 use super::{DRAG_THRESHOLD_PX, Gesture, HIT_RADIUS_PX};
-use crate::sim::SimTime;
-use crate::view::sequence::{Diagram, GUTTER_WIDTH, Plot, TimeWindow};
-use crate::view::stage::geometry::Point;
+use quorum_sim::SimTime;
+use quorum_view::sequence::{Diagram, GUTTER_WIDTH, Plot, TimeWindow};
+use quorum_view::stage::geometry::Point;
 
 /// A chart's visible time range, size and pointer state.
 #[derive(Clone, PartialEq, Debug)]

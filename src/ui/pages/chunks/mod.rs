@@ -15,17 +15,17 @@ use super::{
     EmbedRoute, IncidentRoute, LessonRoute, LogEditorRoute, MemberRoute, NotesRoute, Page,
     SubmissionsRoute, WorkbenchRoute, views,
 };
-use crate::cluster::{OperationId, WorldOptions};
-use crate::raft::NodeId;
-use crate::script::{SCENARIOS, Scenario};
 use crate::ui::player::{Player, ViewId};
 use crate::ui::storage::StoredConsole;
 use crate::ui::tools::{self, Tools};
-use crate::view::inspector::why::Topic;
-use crate::words::Language;
 use loaders::entry_points;
 pub(crate) use loaders::install_all;
 pub(super) use loaders::{apply_lifecycle, next_background_message, update_tool};
+use quorum_cluster::{OperationId, WorldOptions};
+use quorum_raft::NodeId;
+use quorum_script::{SCENARIOS, Scenario};
+use quorum_view::inspector::why::Topic;
+use quorum_words::Language;
 use yew::{Callback, Classes, Html};
 
 entry_points! { controls {
@@ -42,7 +42,7 @@ entry_points! { controls {
     fn experiment_url_error(name: &str, player: &Player) -> Option<String> { tools::experiments::url_error(name, player) }
     fn view_figure(page: &Page, has_question: bool) -> Html { views::figures::view_figure(page, has_question) }
     fn view_quorum_buttons(player: &Player, on_select: &Callback<usize>) -> Html { tools::figures::view_quorum_buttons(player, on_select) }
-    fn figure_caption(player: &Player) -> Option<&'static str> { crate::view::scenarios::figure_caption(&player.session) }
+    fn figure_caption(player: &Player) -> Option<&'static str> { quorum_view::scenarios::figure_caption(&player.session) }
     fn view_still_logs(state: &tools::log::State, player: &Player, size: (f64, f64), has_question: bool) -> Html {
         tools::log::enlarged::view_still(state, player, size, has_question)
     }
@@ -64,7 +64,7 @@ entry_points! { lesson {
     fn refresh_knowledge(page: &mut Page, member: NodeId) { page.refresh_member_view(member) }
     /// Runs one script statement. Returns the error message if it fails.
     fn run_statement(statement: &str, player: &mut Player) -> Option<String> { tools::lesson::run_statement(statement, player).err() }
-    fn is_script(text: &str) -> bool { crate::lessons::is_script(text) }
+    fn is_script(text: &str) -> bool { quorum_lessons::is_script(text) }
     fn view_scenario_bar(page: &Page) -> Html { tools::scenario_bar::view_bar(&page.tools.scenario_bar, &page.player, page.layout.is_slide()) }
     fn view_script_problems(page: &Page) -> Html { tools::scenario_bar::view_problems(&page.tools.scenario_bar.problems) }
     fn after_reader_action(page: &mut Page) { page.tools.scenario_bar.after_reader_action(&mut page.player) }
@@ -97,13 +97,13 @@ entry_points! { workbench {
     fn restore_scenario(page: &mut Page, saved: tools::scenarios::SavedScenario) { page.tools.scenarios.restore(saved, &mut page.player) }
     fn find_scenario(name: &str) -> Option<&'static Scenario> { SCENARIOS.iter().find(|scenario| scenario.name == name) }
     /// Runs the task encoded in `text` in a Web Worker, passing each reply to `emit`.
-    fn run_worker_task(text: &str, emit: &mut dyn FnMut(String)) { crate::view::worker_tasks::run_task(text, emit) }
+    fn run_worker_task(text: &str, emit: &mut dyn FnMut(String)) { quorum_workbench::worker_tasks::run_task(text, emit) }
 }}
 
 entry_points! { incident {
     fn view(page: &Page) -> Html { IncidentRoute::view(page) }
     fn reset(page: &mut Page) { page.tools.incident.clear(&mut page.player) }
-    fn show(page: &mut Page, scene: Option<Box<dyn crate::view::incident::IncidentPlayback>>) { page.show_incident(scene) }
+    fn show(page: &mut Page, scene: Option<Box<dyn quorum_incident_view::IncidentPlayback>>) { page.show_incident(scene) }
 }}
 
 entry_points! { export {
@@ -125,5 +125,5 @@ entry_points! { console {
 }}
 
 entry_points! { translations {
-    fn set_language(language: Language) { crate::words::set_language(language) }
+    fn set_language(language: Language) { quorum_words::set_language(language) }
 }}

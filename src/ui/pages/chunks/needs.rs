@@ -1,12 +1,12 @@
 //! The Wasm chunks that a message or the current screen needs.
 
-use crate::lessons::UiPart;
-use crate::script::BlockView;
 use crate::ui::layout;
 use crate::ui::pages::{Page, TargetRoute};
 use crate::ui::player::{Chunk, Navigation, ViewId};
 use crate::ui::tools::{Message, log_editor, playground, share};
-use crate::words::Language;
+use quorum_lessons::UiPart;
+use quorum_script::BlockView;
+use quorum_words::Language;
 
 /// The UI panels that can open without the workbench's Wasm chunk. The console and the figures show a placeholder
 /// while their chunks load.

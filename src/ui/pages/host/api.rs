@@ -6,7 +6,7 @@ use crate::ui::pages::chunks::{self, queue::ChunkQueue};
 use crate::ui::pages::navigation::url_parameters::parse_seconds;
 use crate::ui::player::{BlockMode, Chunk, Effect, Player, Speed};
 use crate::ui::tools::{Message, Tools, image_export, lesson, scenario_bar, share};
-use crate::words::tr;
+use quorum_words::tr;
 use serde_json::Value;
 use std::collections::VecDeque;
 

@@ -1,8 +1,8 @@
 //! The events that the app reports to the host page.
 
-use crate::lessons::StepPhase;
 use crate::ui::pages::Page;
 use crate::ui::tools::scenario_bar::StopProgress;
+use quorum_lessons::StepPhase;
 use serde_json::{Value, json};
 
 /// The app state that is compared between updates to generate events for the host page.

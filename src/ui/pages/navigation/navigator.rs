@@ -4,7 +4,7 @@ use super::url_parameters::UrlParameters;
 use crate::ui::pages::route_for;
 use crate::ui::player::{Chunk, Effect, Player};
 use crate::ui::router::{Location, Parameter, RouteId};
-use crate::words::{Language, language};
+use quorum_words::{Language, language};
 
 /// The owner of the URL. Each method that changes it returns the effect that tells the browser.
 pub struct Navigator {

@@ -1,11 +1,11 @@
 //! The values of the query parameters that configure the app, parsed as the types in their table. An invalid
 //! parameter is reported without affecting the others. An unknown one is reported only if it looks like a typo.
 
-use crate::script::closest_match;
-use crate::sim::SimTime;
 use crate::ui::player::{Permission, Permissions, Speed, ViewId};
 use crate::ui::router::{ALWAYS_ON_WORDS, Parameter, ValueType};
-use crate::words::{Language, tr};
+use quorum_script::closest_match;
+use quorum_sim::SimTime;
+use quorum_words::{Language, tr};
 
 #[derive(Clone, PartialEq, Debug, Default)]
 pub struct UrlParameters {

@@ -1,7 +1,6 @@
 //! Passes input that every screen shares to the tools of the current route: controls, gestures, files and static buttons.
 
 use super::Page;
-use crate::timeline::StepFilter;
 use crate::ui::layout;
 use crate::ui::pages::chunks::needs::may_be_script;
 use crate::ui::pages::views::cards::{has_card, has_docked_card};
@@ -13,7 +12,8 @@ use crate::ui::router::RouteId;
 use crate::ui::tools::{
     Message, cards, client, incident, lesson, share, stage, submissions, timeline,
 };
-use crate::view::commands::CommandTarget;
+use quorum_timeline::StepFilter;
+use quorum_view::commands::CommandTarget;
 use web_sys::File;
 
 impl Page {

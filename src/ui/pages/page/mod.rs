@@ -20,13 +20,13 @@ use super::host::api::HostApi;
 use super::navigation::navigator::Navigator;
 use super::runs::keeper::RunKeeper;
 use super::{LogEditorRoute, Route, WorkbenchRoute, chunks};
-use crate::timeline::Session;
 use crate::ui::browser::HostCall;
 use crate::ui::layout::Layout;
 use crate::ui::player::{Chunk, Effect, Navigation, Player, ViewId};
 use crate::ui::router::{Location, RouteId};
 use crate::ui::scheduler::{FrameSchedule, RenderSlots};
 use crate::ui::tools::{Message, Tools};
+use quorum_timeline::Session;
 use yew::{AttrValue, Html};
 
 /// The app's root state: the current route, the player, the layout and the state of every tool (UI panel).

@@ -11,7 +11,7 @@ use crate::ui::player::Tool as _;
 use crate::ui::router::{Location, Parameter, RouteId, ScenarioSource};
 use crate::ui::storage::RunSlot;
 use crate::ui::tools::{lesson, scenario_bar, share};
-use crate::view::incident::IncidentPlayback;
+use quorum_incident_view::IncidentPlayback;
 
 impl Page {
     /// Shows `location`, after *Back*, *Forward* or an edit of the fragment.

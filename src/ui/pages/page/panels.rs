@@ -1,7 +1,6 @@
 //! Handles the messages that open, close and prepare panels, which involve the layout and a tool together.
 
 use super::Page;
-use crate::raft::Term;
 use crate::ui::components::chart::Gesture;
 use crate::ui::components::close_glossary_tooltip;
 use crate::ui::layout::{self, PageArea};
@@ -16,9 +15,10 @@ use crate::ui::player::{
 };
 use crate::ui::tools::inspector::why::topic_for_log_index;
 use crate::ui::tools::log;
-use crate::view::commands::CommandTarget;
-use crate::view::inspector::why::Topic;
-use crate::words::Language;
+use quorum_raft::Term;
+use quorum_view::commands::CommandTarget;
+use quorum_view::inspector::why::Topic;
+use quorum_words::Language;
 
 impl Page {
     pub(super) fn navigate(&mut self, navigation: Navigation) {

@@ -1,13 +1,13 @@
 //! The per-frame update: advances playback, applies the route's policy, and recomputes the view models that are due.
 
 use super::Page;
-use crate::raft::NodeId;
 use crate::ui::pages::chunks;
 use crate::ui::player::{
     CardPlacement, Chunk, Lifecycle, PauseReason, Policy, StageCorners, Tool as _, ViewId, WhyQuery,
 };
 use crate::ui::scheduler::MAX_WALL_US_PER_FRAME;
-use crate::view::narrator::EntryNaming;
+use quorum_raft::NodeId;
+use quorum_view::narrator::EntryNaming;
 
 /// The longest wall-clock time between two updates of an experiment's prompt, if an urgent one may follow.
 const PROMPT_INTERVAL_US: u64 = 300_000;

@@ -2,8 +2,6 @@
 
 use super::Page;
 use super::startup::{default_cluster, etcd_version};
-use crate::script::BlockView;
-use crate::timeline::Session;
 use crate::ui::pages::routes::Persistence;
 use crate::ui::pages::runs::playground_state;
 use crate::ui::pages::runs::saved_position::{SavedPosition, decode_stored_run};
@@ -12,7 +10,9 @@ use crate::ui::player::{Lifecycle, ViewId};
 use crate::ui::router::{Parameter, RouteId};
 use crate::ui::storage::{RunSlot, StoredRun};
 use crate::ui::tools::playground::Notice;
-use crate::view::scenarios::{CaptionedRun, ScriptUsage};
+use quorum_script::BlockView;
+use quorum_timeline::Session;
+use quorum_view::scenarios::{CaptionedRun, ScriptUsage};
 
 impl Page {
     /// Switches to `session`. Each tool prepares itself for that in `Tool::start_run`.

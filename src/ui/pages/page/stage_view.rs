@@ -1,10 +1,10 @@
 //! Decides which view has the stage: the user's choice, the URL's, or that of a lesson's or a scenario's step.
 
 use super::Page;
-use crate::lessons::UiPart;
-use crate::script::BlockView;
 use crate::ui::player::ViewId;
 use crate::ui::router::Parameter;
+use quorum_lessons::UiPart;
+use quorum_script::BlockView;
 
 /// The parts of a lesson that take the stage's place.
 const LESSON_FIGURES: [(UiPart, ViewId); 3] = [

@@ -1,8 +1,6 @@
 //! App startup: creates the page for the first URL, and applies its parameters.
 
 use super::Page;
-use crate::cluster::EtcdVersion;
-use crate::timeline::Session;
 use crate::ui::pages::navigation::navigator::Navigator;
 use crate::ui::pages::navigation::url_parameters::invalid_value_error;
 use crate::ui::pages::runs::keeper::RunKeeper;
@@ -11,9 +9,11 @@ use crate::ui::player::{Chunk, Effect, FastForwardTarget, ViewId};
 use crate::ui::router::{Location, Parameter, RouteId};
 use crate::ui::storage::RunStore;
 use crate::ui::tools::{experiments, scenarios, what_if};
-use crate::view::playground::{TOUR_CLUSTER_SIZE, new_cluster_with_version, new_paper_cluster};
-use crate::view::settings::Preset;
-use crate::words::tr;
+use quorum_cluster::EtcdVersion;
+use quorum_timeline::Session;
+use quorum_view::playground::{TOUR_CLUSTER_SIZE, new_cluster_with_version, new_paper_cluster};
+use quorum_view::settings::Preset;
+use quorum_words::tr;
 
 /// The cluster size and seed of the workbench on a first visit.
 const DEFAULT_MEMBERS_AND_SEED: (usize, u64) = (5, 7);

@@ -16,7 +16,7 @@ use crate::ui::router::{Location, Parameter, RouteId};
 use crate::ui::storage::RunSlot;
 use crate::ui::tools::client::Commands;
 use crate::ui::tools::{help, log, scenario_bar, share};
-use crate::words::tr;
+use quorum_words::tr;
 use yew::prelude::*;
 
 pub struct EmbedRoute;

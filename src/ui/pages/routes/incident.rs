@@ -10,7 +10,7 @@ use crate::ui::pages::{Page, chunks};
 use crate::ui::player::{Chunk, PageArea, ViewId};
 use crate::ui::router::{Location, RouteId};
 use crate::ui::tools::{help, incident, status_line, timeline};
-use crate::words::{key, tr};
+use quorum_words::{key, tr};
 use yew::prelude::*;
 
 pub struct IncidentRoute;

@@ -1,9 +1,6 @@
 //! The lesson route: the lesson's text, the controls for its tasks, the cluster diagram and the playback controls.
 
 use super::{Announcements, Route, RouteInfo, TargetRoute};
-use crate::kv::Request;
-use crate::lessons::{Guide, StepPhase, UiPart};
-use crate::raft::NodeId;
 use crate::ui::components::{LegendButton, PlaybackBar};
 use crate::ui::layout::{Section, TopBar};
 use crate::ui::pages::views::cards::{card_for_stage, has_docked_card, view_docked_card};
@@ -18,7 +15,10 @@ use crate::ui::player::{CardPlacement, Chunk, Exports, Navigation, Policy, ViewI
 use crate::ui::router::{Location, RouteId};
 use crate::ui::storage::RunSlot;
 use crate::ui::tools::{Message, client, help, knowledge, lesson, log, share, stage, status_line};
-use crate::words::tr;
+use quorum_kv::Request;
+use quorum_lessons::{Guide, StepPhase, UiPart};
+use quorum_raft::NodeId;
+use quorum_words::tr;
 use yew::prelude::*;
 
 /// The views that are available in every lesson step, besides the tabs of *Share*.

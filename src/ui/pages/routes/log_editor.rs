@@ -8,7 +8,7 @@ use crate::ui::pages::{Page, chunks};
 use crate::ui::player::{Chunk, Exports, PageArea, Policy, ViewId};
 use crate::ui::router::{Location, Parameter, RouteId};
 use crate::ui::tools::{log_editor, share};
-use crate::words::{key, tr};
+use quorum_words::{key, tr};
 use yew::prelude::*;
 
 pub(crate) struct LogEditorRoute;

@@ -1,7 +1,6 @@
 //! The member view (*Be this member*): a route that shows only what the selected member knows about the cluster.
 
 use super::{Route, RouteInfo, TargetRoute, WorkbenchRoute};
-use crate::raft::NodeId;
 use crate::ui::components::{PlaybackBar, on_click};
 use crate::ui::layout::{self, Section, TopBar};
 use crate::ui::pages::navigation::url_parameters::invalid_value_error;
@@ -11,8 +10,9 @@ use crate::ui::pages::{Page, chunks};
 use crate::ui::player::{Chunk, Navigation, Policy, ViewId};
 use crate::ui::router::{Location, Parameter, RouteId};
 use crate::ui::tools::{Message, help, knowledge, timeline};
-use crate::view::commands::CommandTarget;
-use crate::words::tr;
+use quorum_raft::NodeId;
+use quorum_view::commands::CommandTarget;
+use quorum_words::tr;
 use yew::prelude::*;
 
 pub struct MemberRoute;

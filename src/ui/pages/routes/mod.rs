@@ -21,12 +21,12 @@ pub use submissions::SubmissionsRoute;
 pub use workbench::WorkbenchRoute;
 
 use super::Page;
-use crate::raft::NodeId;
 use crate::ui::player::{Chunk, Policy, ViewId};
 use crate::ui::router::{Location, Parameter, RouteId};
 use crate::ui::storage::RunSlot;
 use crate::ui::tools::Message;
-use crate::words::Key;
+use quorum_raft::NodeId;
+use quorum_words::Key;
 use yew::{Classes, Html};
 
 pub(crate) fn route_for(id: RouteId) -> &'static dyn Route {
@@ -56,7 +56,6 @@ pub enum TargetRoute {
 
 /// The way in which a route saves and resumes its run.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-#[non_exhaustive]
 pub enum Persistence {
     /// All branches and the playhead. If the URL names no run, the one in this slot opens.
     WholeRun(RunSlot),
@@ -66,7 +65,6 @@ pub enum Persistence {
 
 /// The times at which screen readers are told of a new status line.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-#[non_exhaustive]
 pub enum Announcements {
     Always,
     WhilePaused,
@@ -74,7 +72,6 @@ pub enum Announcements {
 }
 
 /// The facts about a route that don't depend on the app's state.
-#[non_exhaustive]
 pub struct RouteInfo {
     pub id: RouteId,
     /// The Wasm chunk that must be loaded before `view` can be called.

@@ -8,7 +8,7 @@ use crate::ui::pages::{Page, chunks};
 use crate::ui::player::Chunk;
 use crate::ui::router::{Location, RouteId};
 use crate::ui::tools::{Message, image_export, notes, scenario_bar, share};
-use crate::words::key;
+use quorum_words::key;
 use yew::prelude::*;
 
 pub(crate) struct NotesRoute;

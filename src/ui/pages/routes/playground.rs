@@ -1,7 +1,6 @@
 //! The playground route: the home page's interactive cluster, which `?playground` shows on its own.
 
 use super::{Announcements, Persistence, Route, RouteInfo, TargetRoute};
-use crate::script::BlockView;
 use crate::ui::components::{ViewSwitch, close_button, full_screen_button};
 use crate::ui::layout;
 use crate::ui::pages::views::cards::{card_for_stage, view_docked_card};
@@ -22,14 +21,14 @@ use crate::ui::tools::{
     Message, cards, client, experiments, log, playground, scenario_bar, share, stage, status_line,
     timeline,
 };
-use crate::view::playground::{CLIENT_IDS, TourHighlight};
-use crate::words::tr;
+use quorum_script::BlockView;
+use quorum_view::playground::{CLIENT_IDS, TourHighlight};
+use quorum_words::tr;
 use yew::prelude::*;
 
 /// The largest cluster whose roles and terms fit beside the log in a text column.
 const MAX_MEMBERS_BESIDE_LOG: usize = 6;
 
-#[non_exhaustive]
 pub struct PlaygroundRoute {
     info: RouteInfo,
     slot: RunSlot,

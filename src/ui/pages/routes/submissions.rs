@@ -7,7 +7,7 @@ use crate::ui::pages::{Page, chunks};
 use crate::ui::player::Chunk;
 use crate::ui::router::RouteId;
 use crate::ui::tools::submissions;
-use crate::words::key;
+use quorum_words::key;
 use yew::prelude::*;
 
 pub struct SubmissionsRoute;

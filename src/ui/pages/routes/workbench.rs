@@ -1,7 +1,6 @@
 //! The workbench route: the full simulator, with the stage (cluster diagram), timeline and all tools.
 
 use super::{Route, RouteInfo, TargetRoute};
-use crate::raft::NodeId;
 use crate::ui::components::{PlaybackBar, button, close_button, icon_button, on_click, tab_button};
 use crate::ui::layout::{self, Section, Splitter, TopBar, view_splitter};
 use crate::ui::pages::views::cards::has_docked_card;
@@ -20,7 +19,8 @@ use crate::ui::scheduler::Slot;
 use crate::ui::storage::RunSlot;
 use crate::ui::tools::client::Commands;
 use crate::ui::tools::{console, inspector, log, settings, share, timeline, vitals};
-use crate::words::tr;
+use quorum_raft::NodeId;
+use quorum_words::tr;
 use yew::prelude::*;
 
 pub struct WorkbenchRoute;

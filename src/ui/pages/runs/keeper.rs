@@ -3,7 +3,7 @@
 use super::limits::SavePoint;
 use crate::ui::player::Player;
 use crate::ui::storage::{LessonOrigin, RunActions, RunSlot, RunStore, StoredConsole, StoredRun};
-use crate::words::{Key, key};
+use quorum_words::{Key, key};
 
 /// The run on screen.
 pub trait ShownRun {
@@ -340,10 +340,10 @@ impl RunKeeper {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::cluster::{Action, WorldOptions};
-    use crate::raft::NodeId;
-    use crate::timeline::Session;
     use crate::ui::storage::StorageArea;
+    use quorum_cluster::{Action, WorldOptions};
+    use quorum_raft::NodeId;
+    use quorum_timeline::Session;
     use std::rc::Rc;
 
     const SLOT: RunSlot = RunSlot::Workbench;

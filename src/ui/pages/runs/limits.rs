@@ -1,6 +1,6 @@
 //! Keeps a run within the limits of a recording, so that it can always be saved.
 
-use crate::timeline::{BranchId, MAX_BRANCHES, Position, Session};
+use quorum_timeline::{BranchId, MAX_BRANCHES, Position, Session};
 
 /// Deletes the oldest unnamed branches while there are too many, and returns the name of the last. The current branch and
 /// `needed` stay.

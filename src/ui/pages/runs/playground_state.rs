@@ -1,14 +1,14 @@
 //! The state that the playground saves beside its run: the clients, the tour, the experiment, the view and the URL.
 
-use crate::script::BlockView;
-use crate::timeline::Session;
 use crate::ui::layout::Layout;
 use crate::ui::player::{Player, ViewId};
 use crate::ui::router::{Location, Parameter};
 use crate::ui::storage::{RunSlot, StoredRun};
 use crate::ui::tools::Tools;
 use crate::ui::tools::playground::SavedState;
-use crate::view::playground::supports_session;
+use quorum_script::BlockView;
+use quorum_timeline::Session;
+use quorum_view::playground::supports_session;
 
 pub fn encode(tools: &Tools, layout: &Layout, player: &Player, location: &Location) -> String {
     let mut saved = SavedState::capture(&tools.playground, &tools.client.settings, player);

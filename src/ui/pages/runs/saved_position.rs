@@ -1,11 +1,11 @@
 //! The playhead and playback state, saved in browser storage next to the run so that a reload resumes there.
 
-use crate::sim::SimTime;
-use crate::timeline::{OpenError, Position, Saved};
 use crate::ui::pages::chunks;
 use crate::ui::player::{Chunk, Playback, Speed};
 use crate::ui::storage::{StoredRun, run_checksum};
 use crate::ui::tools::scenarios::SavedScenario;
+use quorum_sim::SimTime;
+use quorum_timeline::{OpenError, Position, Saved};
 
 /// The token stored instead of a speed index when the speed is automatic.
 const AUTO_SPEED_TOKEN: &str = "auto";
@@ -126,10 +126,10 @@ pub fn decode_stored_run(run: &StoredRun) -> Result<Saved, OpenError> {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::cluster::{Action, WorldOptions};
-    use crate::raft::NodeId;
-    use crate::script::SCENARIOS;
-    use crate::timeline::{MAX_STEPS, Session};
+    use quorum_cluster::{Action, WorldOptions};
+    use quorum_raft::NodeId;
+    use quorum_script::SCENARIOS;
+    use quorum_timeline::{MAX_STEPS, Session};
 
     fn position_at(step: u64, time: u64) -> Position {
         let time = SimTime(time);

@@ -3,11 +3,11 @@
 use super::incident::load_logs;
 use super::lesson::lesson_page;
 use super::*;
-use crate::lessons::StepPhase;
 use crate::ui::browser::HostCall;
 use crate::ui::player::Chunk;
 use crate::ui::tools::{lesson, share};
-use crate::words::language;
+use quorum_lessons::StepPhase;
+use quorum_words::language;
 
 /// Opens a lesson with only the core and lesson chunks loaded, as on a first visit.
 fn cold_lesson(name: &str) -> Page {
@@ -416,7 +416,7 @@ fn lesson_with_start_logs_needs_no_other_chunk() {
 
 #[test]
 fn only_a_block_with_view_sequence_loads_the_workbench() {
-    for name in crate::script::BlockView::NAMES {
+    for name in quorum_script::BlockView::NAMES {
         let mut page = cold_embed();
         page.load_chunk(Chunk::Lesson);
         let script = format!("start 3 members\n# One\nput a 1\n# Two\nview {name}\nput a 2");

@@ -1,11 +1,11 @@
 //! Tests of the *Code block* tab, and of the links to a scenario.
 
 use super::*;
-use crate::cluster::{Action, ClientId, Workload};
-use crate::script::SCENARIOS;
 use crate::ui::tools::{code_block, embed, notes, share};
-use crate::view::embed::EmbedFormat;
-use crate::view::scenarios::find_code_blocks;
+use quorum_cluster::{Action, ClientId, Workload};
+use quorum_script::SCENARIOS;
+use quorum_sharing::embed::EmbedFormat;
+use quorum_view::scenarios::find_code_blocks;
 
 const SCRIPT: &str =
     "# Mine \"1\"\nstart 3 members named A B C\nelect A\n\n# A fails.\ncrash A\nelect B\n";

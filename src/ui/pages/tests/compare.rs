@@ -1,9 +1,9 @@
 //! Tests of the what-if comparison, which shows two simulation runs side by side.
 
 use super::*;
-use crate::cluster::Action;
 use crate::ui::player::Player;
 use crate::ui::tools::what_if;
+use quorum_cluster::Action;
 
 /// Returns a page that compares a three-member run with a variant that has five times the network latency.
 fn side_by_side_page() -> Page {

@@ -3,11 +3,11 @@
 use super::lesson::lesson_page;
 use super::rendering::page_after_put;
 use super::*;
-use crate::cluster::{Action, ClientId};
-use crate::lessons::StepPhase;
 use crate::ui::player::{PauseReason, Permission, Permissions};
 use crate::ui::tools::client::Commands;
 use crate::ui::tools::{cards, lesson};
+use quorum_cluster::{Action, ClientId};
+use quorum_lessons::StepPhase;
 
 const NETWORK: Navigation = Navigation::Press(Control::PartitionOrHeal);
 const PLAY: Navigation = Navigation::Press(Control::PlayOrPause);
@@ -149,7 +149,7 @@ fn isolating_from_the_card_is_on_track_and_offers_rejoin() {
     let mut page = task_page("pre-vote", 5);
     let member = NodeId(page.leader_id().0 % 3 + 1);
     let action =
-        crate::view::commands::move_member_action(page.player.session.world(), member, None);
+        quorum_view::commands::move_member_action(page.player.session.world(), member, None);
     page.send(cards::Message::Act(Box::new(action.unwrap())));
     assert!(!page.dom().has("[data-testid=hint]"));
     page.click_members(&[member.0]);

@@ -2,10 +2,10 @@
 
 use super::lesson::lesson_page;
 use super::*;
-use crate::lessons::StepPhase;
 use crate::ui::pages::ReportedState;
 use crate::ui::tools::lesson;
-use crate::words::set_language;
+use quorum_lessons::StepPhase;
+use quorum_words::set_language;
 use std::fs;
 
 const LESSON: &str = "you-are-infra3";

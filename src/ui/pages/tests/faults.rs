@@ -2,10 +2,10 @@
 
 use super::rendering::page_after_put;
 use super::*;
-use crate::cluster::{Address, ClientId, default_peer_url};
 use crate::ui::tools::inspector::operations;
-use crate::view::MessageState;
-use crate::view::commands::{Direction, Parameter};
+use quorum_cluster::{Address, ClientId, default_peer_url};
+use quorum_view::MessageState;
+use quorum_view::commands::{Direction, Parameter};
 
 fn link_target(from: u64, to: u64) -> CommandTarget {
     CommandTarget::Link(Address::Member(NodeId(from)), Address::Member(NodeId(to)))

@@ -4,23 +4,23 @@
 use super::lesson::lesson_page;
 use super::reload::reloaded;
 use super::*;
-use crate::cluster::{Action, Address, ClientId};
-use crate::raft::rules::Rule;
-use crate::raft::{Index, ReadMode, Term};
-use crate::script::SCENARIOS;
-use crate::sim::FlightId;
-use crate::timeline::BranchId;
 use crate::ui::layout::PageArea;
 use crate::ui::player::Chunk;
 use crate::ui::tools::inspector::{keys, operations, topology, why};
 use crate::ui::tools::{branches, cards, lesson, log, scenarios, search, share, what_if};
-use crate::view::commands::{Direction, Parameter};
-use crate::view::inspector::keys::Filter;
-use crate::view::settings::{Field, FieldInput, Preset, Section};
-use crate::view::stage::geometry::Point;
-use crate::view::topology::{Arrangement, PlacementChange, Region, Zone};
-use crate::words::set_language;
 use proptest::prelude::*;
+use quorum_cluster::{Action, Address, ClientId};
+use quorum_raft::rules::Rule;
+use quorum_raft::{Index, ReadMode, Term};
+use quorum_script::SCENARIOS;
+use quorum_sim::FlightId;
+use quorum_timeline::BranchId;
+use quorum_view::commands::{Direction, Parameter};
+use quorum_view::inspector::keys::Filter;
+use quorum_view::settings::{Field, FieldInput, Preset, Section};
+use quorum_view::stage::geometry::Point;
+use quorum_words::set_language;
+use quorum_workbench::topology::{Arrangement, PlacementChange, Region, Zone};
 
 /// Texts to type into any input field, both valid and invalid.
 const SAMPLE_INPUTS: [&str; 26] = [
@@ -402,7 +402,7 @@ impl Fuzzer {
         match self.below(6) {
             0 => operations::Message::SetPrefix(self.text()),
             1 => operations::Message::CloseDetails,
-            2 => operations::Message::Seek(crate::sim::SimTime(self.below(5_000_000))),
+            2 => operations::Message::Seek(quorum_sim::SimTime(self.below(5_000_000))),
             _ => operations::Message::ChartGesture(self.gesture()),
         }
     }
@@ -583,7 +583,7 @@ proptest! {
     ) {
         let mut page = new_page(members);
         if has_kubernetes {
-            crate::view::kubernetes::run_demo_startup(&mut page.player.session).unwrap();
+            quorum_view::kubernetes::run_demo_startup(&mut page.player.session).unwrap();
         }
         page.frame_schedule = FrameSchedule::new_throttled(false);
         for choice in choices {

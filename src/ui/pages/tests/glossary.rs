@@ -62,7 +62,7 @@ fn handout_lists_the_key_terms() {
 fn correct_decision_names_the_safety_property() {
     let mut page = lesson_page("you-are-infra3");
     page.send(lesson::Message::Answer(1));
-    page.play_to_phase(crate::lessons::StepPhase::Stopped);
+    page.play_to_phase(quorum_lessons::StepPhase::Stopped);
     assert_eq!(
         page.dom().text(".consequence p"),
         "Vote only once per term. Election Safety: each term has at most one leader."

@@ -1,10 +1,10 @@
 //! Tests of homework: the student's submission, the teacher's grading page, and the printed handout.
 
 use super::*;
-use crate::lessons::{Homework, Lesson, check_with_source};
 use crate::ui::tools::lesson::{self, FormMessage};
 use crate::ui::tools::submissions;
-use crate::words::set_language;
+use quorum_lessons::{Homework, Lesson, check_with_source};
+use quorum_words::set_language;
 
 /// Returns the example homework lesson from `docs/homework.md`.
 fn homework_text() -> &'static str {

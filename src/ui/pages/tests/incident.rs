@@ -2,13 +2,13 @@
 //! diagram, and of switching between the incident and the simulation run.
 
 use super::*;
-use crate::sim::SimTime;
 use crate::ui::browser::{AbortHandle, FileEvent};
 use crate::ui::pages::WorkbenchRoute;
 use crate::ui::tools::incident;
-use crate::view::RoleView;
-use crate::view::stage::aria_labels::member_label;
-use crate::view::stage::geometry::Point;
+use quorum_sim::SimTime;
+use quorum_view::RoleView;
+use quorum_view::stage::aria_labels::member_label;
+use quorum_view::stage::geometry::Point;
 
 const LOGS_DIR: &str = concat!(
     env!("CARGO_MANIFEST_DIR"),

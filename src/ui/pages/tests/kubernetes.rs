@@ -2,11 +2,11 @@
 
 use super::lesson::lesson_page;
 use super::*;
-use crate::cluster::ClientId;
-use crate::lessons::StepPhase;
 use crate::ui::player::{Permission, Permissions};
 use crate::ui::tools::{lesson, settings};
-use crate::view::settings::Preset;
+use quorum_cluster::ClientId;
+use quorum_lessons::StepPhase;
+use quorum_view::settings::Preset;
 
 const WORKER3: CommandTarget = CommandTarget::Client(ClientId::worker(3));
 

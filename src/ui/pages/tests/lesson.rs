@@ -1,11 +1,11 @@
 //! Tests of taking a lesson (steps, quiz questions, tasks and playback), and helpers for other lesson tests.
 
 use super::*;
-use crate::lessons::{StepPhase, UiPart};
 use crate::ui::pages::ReportedState;
 use crate::ui::storage::{RunSlot, StoredRun};
 use crate::ui::tools::inspector::{self, why};
 use crate::ui::tools::lesson;
+use quorum_lessons::{StepPhase, UiPart};
 use serde_json::json;
 use std::collections::BTreeMap;
 use std::fs;
@@ -39,7 +39,7 @@ impl Page {
         self.stored_list(|it| it.answers.clone())
     }
 
-    fn stored_list(&self, value: fn(&crate::view::lesson::LessonWork) -> String) -> String {
+    fn stored_list(&self, value: fn(&quorum_lesson_view::LessonWork) -> String) -> String {
         let lessons = self.player.saved_work.export().lessons;
         let entries = lessons
             .iter()

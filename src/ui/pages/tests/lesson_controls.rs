@@ -3,9 +3,9 @@
 use super::lesson::lesson_page;
 use super::quiz_result::{course, course_page};
 use super::*;
-use crate::cluster::Action;
-use crate::lessons::StepPhase;
 use crate::ui::tools::lesson::Message as Lesson;
+use quorum_cluster::Action;
+use quorum_lessons::StepPhase;
 
 #[test]
 fn forward_button_reads_watch_exactly_when_it_plays_a_script() {

@@ -2,9 +2,9 @@
 
 use super::lesson::lesson_page;
 use super::*;
-use crate::lessons::StepPhase;
 use crate::ui::tools::{lesson, share};
-use crate::words::set_language;
+use quorum_lessons::StepPhase;
+use quorum_words::set_language;
 use std::fs;
 
 #[test]

@@ -2,10 +2,10 @@
 
 use super::lesson::lesson_page;
 use super::*;
-use crate::cluster::Action;
-use crate::lessons::StepPhase;
 use crate::ui::browser::HostCall;
 use crate::ui::tools::lesson::Message as Lesson;
+use quorum_cluster::Action;
+use quorum_lessons::StepPhase;
 
 const NOTICE: &str = ".rewind-notice";
 
@@ -13,7 +13,7 @@ impl Page {
     /// Returns the members that have applied `name`.
     fn members_with_name(&self) -> Vec<u64> {
         let members = self.player.session.world().members();
-        let has_name = |it: &&crate::cluster::Member| {
+        let has_name = |it: &&quorum_cluster::Member| {
             it.server()
                 .is_some_and(|it| it.store().get(b"name").is_some())
         };

@@ -1,11 +1,11 @@
 //! Tests of custom lessons: writing one in the editor, sharing it as a link, and opening that link.
 
 use super::*;
-use crate::lessons::{Homework, SharedLesson, StepPhase};
 use crate::ui::tools::lesson::{self, FormMessage};
 use crate::ui::tools::share;
-use crate::view::embed::ShareableLesson;
-use crate::words::set_language;
+use quorum_lessons::{Homework, SharedLesson, StepPhase};
+use quorum_sharing::embed::ShareableLesson;
+use quorum_words::set_language;
 
 const SOURCE: &str = "---\ntitle: Who leads?\nminutes: 1\nlearn: One leads.\n---\n```quorum\nstart 3 members\n\
     wait until leader\n```\n## First\nWords.\n## Second\nMore words.\n";
@@ -148,7 +148,7 @@ fn submission_link_includes_the_custom_lesson() {
         .unwrap();
     let handout = SharedLesson::from_link(&link).unwrap().unwrap();
     assert_eq!(submission.lesson, handout.name());
-    let lesson = crate::lessons::Lesson::parse(handout.source_in_language("en")).unwrap();
+    let lesson = quorum_lessons::Lesson::parse(handout.source_in_language("en")).unwrap();
     assert!(submission.grade(&lesson).unwrap().is_reached);
     teacher.send_to_form(FormMessage::SetName("Ada".to_owned()));
     let link = teacher.tools.lesson.submission_link();

@@ -2,13 +2,13 @@
 
 use super::lesson::lesson_page;
 use super::*;
-use crate::cluster::Action;
-use crate::kv::Request;
 use crate::ui::tools::lesson::Message as Lesson;
-use crate::view::lesson::{FIRST_LESSONS, introductions};
-use crate::view::narrator::narrate;
-use crate::words::glossary::find_mentions;
-use crate::words::{language, set_language};
+use quorum_cluster::Action;
+use quorum_kv::Request;
+use quorum_lesson_view::{FIRST_LESSONS, introductions};
+use quorum_view::narrator::narrate;
+use quorum_words::glossary::find_mentions;
+use quorum_words::{language, set_language};
 use std::collections::BTreeSet;
 use std::fs;
 

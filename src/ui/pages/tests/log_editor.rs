@@ -2,8 +2,8 @@
 
 use super::reload::reloaded;
 use super::*;
-use crate::raft_logs::{EntryId, GivenLogs, WatchGoal};
 use crate::ui::tools::log_editor::{Message as Edit, Question, RunKind};
+use quorum_raft_logs::{EntryId, GivenLogs, WatchGoal};
 
 const FIGURE_8: &str = "1,2,4/1,2/1,2/1/1,3";
 

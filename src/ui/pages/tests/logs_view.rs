@@ -2,9 +2,9 @@
 
 use super::reload::{reloaded, saved_state};
 use super::*;
-use crate::script::{SCENARIOS, Scenario};
 use crate::ui::tools::scenarios::{self, SavedScenario};
 use crate::ui::tools::share;
+use quorum_script::{SCENARIOS, Scenario};
 
 const SENTENCE: &str = "[data-testid=sentence]";
 
@@ -99,7 +99,7 @@ fn figure_7_from_an_earlier_release_plays_without_todays_captions() {
 #[test]
 fn stored_figure_8_of_release_551ebc13_plays_without_captions() {
     const RECORDING: &str = "Ay2NvUoDQRSF99w7s7nOsnARAjKiSGy2CYxdakurfYW8gBFd8aeSBUGwMaDgE1iktlAQghbW1ja-gJLGB8jsZrtTnO_7Ctlc3yqSkNTIDyeTo-G4Gp5U4-PqinBD6R0lxT_C2-2uFBthZ_T0STzjhEpSyXSxgBclj_MB9kS29X7OJfoy0PcZ7-fOOAI565iNdfEJj4v2mev0mQJ6Qvp4ehB1th91vzVFiB2sS50BsWkg63HZQqnOHxBsT7CCRqASImv6MqWmmunfdScwncCKOP155SaVdpSNNRFpqTgy_aqjSsXrxzevemextwRCLndR";
-    let saved = crate::timeline::Saved::from_text(RECORDING).unwrap();
+    let saved = quorum_timeline::Saved::from_text(RECORDING).unwrap();
     let mut old = open("figure-8");
     assert!(reloaded(&old).tools.scenarios.is_scenario_open());
     old.player.session = saved.replay().unwrap();
@@ -141,7 +141,7 @@ fn each_panel_of_figure_8_is_one_click_from_any_other() {
             page.send(scenarios::Message::ShowPanel(from));
             page.player
                 .session
-                .act(crate::cluster::Action::Partition {
+                .act(quorum_cluster::Action::Partition {
                     groups: vec![vec![NodeId(2)]],
                 })
                 .unwrap();
@@ -214,7 +214,7 @@ fn new_cluster_offers_the_preset_without_warnings_and_can_leave_it() {
         "Basic Raft (Figure 2)"
     );
     page.send(settings::Message::ToggleRule(
-        crate::raft::rules::Rule::CommitOwnTerm,
+        quorum_raft::rules::Rule::CommitOwnTerm,
     ));
     page.send(settings::Message::Start);
     assert_eq!(page.player.frame().vitals.modified, ["commit-own-term"]);

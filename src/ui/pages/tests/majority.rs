@@ -3,10 +3,10 @@
 
 use super::rendering::page_after_put;
 use super::*;
-use crate::cluster::{Action, ClientId, Workload};
 use crate::ui::tools::playground::Message as Play;
 use crate::ui::tools::share;
-use crate::view::playground::ClientCommand;
+use quorum_cluster::{Action, ClientId, Workload};
+use quorum_view::playground::ClientCommand;
 
 const METER_CAPTION: &str = ".meter[data-shown=true] .meter-caption";
 const WRITE_STATE: &str = ".request-state";
@@ -201,7 +201,7 @@ fn outage_under_load_and_slow_links_do_not_play_in_slow_motion() {
 fn automatic_playback_stops_at_the_position_that_it_plays_to() {
     let mut page = workbench();
     let end = page.position();
-    page.player.seek_time(crate::sim::SimTime(1_900_000));
+    page.player.seek_time(quorum_sim::SimTime(1_900_000));
     page.player.play_to(end);
     (0..5).for_each(|_| page.frame_after(500_000));
     assert_eq!(page.position(), end);

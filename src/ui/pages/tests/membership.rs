@@ -2,10 +2,10 @@
 
 use super::lesson::lesson_page;
 use super::*;
-use crate::cluster::{Action, MAX_MEMBERS, member_id};
 use crate::ui::player::{Permission, Permissions};
-use crate::view::settings::set_up_by_kubeadm;
 use console::Message::{AddMember, CancelMembershipChange, RemoveMember};
+use quorum_cluster::{Action, MAX_MEMBERS, member_id};
+use quorum_view::settings::set_up_by_kubeadm;
 
 const WAIT: &str = "[data-testid=membership-wait]";
 

@@ -1,10 +1,10 @@
 //! Tests that the URL names the screen, through reloads, *Back* and *Forward*.
 
 use super::*;
-use crate::cluster::EtcdVersion;
 use crate::ui::storage::StorageArea;
 use crate::ui::tools::log_editor::{Message as Edit, RunKind};
 use crate::ui::tools::{lesson, share};
+use quorum_cluster::EtcdVersion;
 
 #[test]
 fn every_screen_of_a_visit_returns_with_back_and_forward_wherever_the_document_started() {

@@ -1,9 +1,9 @@
 //! Tests of starting a new cluster from the settings, the planner or a first visit.
 
 use super::*;
-use crate::cluster::EtcdVersion;
-use crate::view::settings::Preset;
-use crate::view::topology::Arrangement;
+use quorum_cluster::EtcdVersion;
+use quorum_view::settings::Preset;
+use quorum_workbench::topology::Arrangement;
 
 #[test]
 fn every_preset_elects_a_leader_without_a_warning() {
@@ -17,7 +17,7 @@ fn every_preset_elects_a_leader_without_a_warning() {
         assert!(page.dom().member_roles().contains(&"leader"), "{preset:?}");
         page.send(toggle(ViewId::Settings));
         let selected = page.text("[aria-labelledby=preset] [aria-pressed=true]");
-        assert_eq!(selected, crate::words::tr(preset.name()));
+        assert_eq!(selected, quorum_words::tr(preset.name()));
     }
 }
 

@@ -2,9 +2,9 @@
 
 use super::rendering::page_after_put;
 use super::*;
-use crate::cluster::Action;
-use crate::raft::{Index, Term};
 use crate::ui::tools::scenario_bar::Message as Bar;
+use quorum_cluster::Action;
+use quorum_raft::{Index, Term};
 
 fn block(script: &str) -> Tab {
     Tab::open(&Location::of_script(script).to_url())

@@ -2,8 +2,8 @@
 
 use super::lesson::{lesson_page, reloaded_lesson};
 use super::*;
-use crate::lessons::StepPhase;
 use crate::ui::tools::lesson;
+use quorum_lessons::StepPhase;
 use std::collections::BTreeSet;
 
 const MOVES: &str = "[data-testid=moves]";
@@ -42,7 +42,7 @@ fn a_puzzle_can_always_be_started_again() {
     assert!(!page.dom().has(".exploring"));
 
     // Seeking to before the puzzle's start shows a hint about it, and the same restart button.
-    page.player.seek_time(crate::sim::SimTime(1_000));
+    page.player.seek_time(quorum_sim::SimTime(1_000));
     page.refresh();
     assert!(can_restart(&page) && page.text("[data-testid=hint]").contains("exploring"));
     assert!(!page.dom().has(".exploring"), "there is no second notice");

@@ -2,11 +2,11 @@
 
 use super::lesson::lesson_page;
 use super::*;
-use crate::lessons::StepPhase;
 use crate::ui::browser::{HostCall, ListedLesson};
 use crate::ui::scheduler::Shared;
 use crate::ui::tools::lesson::Message as Lesson;
-use crate::view::lesson::WorkFile;
+use quorum_lesson_view::WorkFile;
+use quorum_lessons::StepPhase;
 use std::fs;
 
 /// A lesson with questions in steps 2, 3 and 5 of 6.

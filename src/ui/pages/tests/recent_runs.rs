@@ -1,12 +1,12 @@
 //! Tests that no run with user actions is lost.
 
 use super::*;
-use crate::cluster::Action;
-use crate::timeline::{BranchId, Saved};
 use crate::ui::storage::{RunStore, StorageArea};
 use crate::ui::tools::log_editor::{Message as Edit, RunKind};
 use crate::ui::tools::recent_runs::Message::{DismissNotice, Reopen, ReopenReplaced};
 use crate::ui::tools::{experiments, lesson, playground, share};
+use quorum_cluster::Action;
+use quorum_timeline::{BranchId, Saved};
 
 fn tab_with_write(url: &str) -> Tab {
     let mut tab = Tab::open(url);
@@ -153,7 +153,7 @@ fn list_has_each_run_once_with_the_time_of_its_last_action() {
 #[test]
 fn action_in_the_playgrounds_past_adds_no_second_entry() {
     let mut tab = tab_with_write("");
-    tab.send(playground::Message::Seek(crate::sim::SimTime(1_000)));
+    tab.send(playground::Message::Seek(quorum_sim::SimTime(1_000)));
     tab.write("instead");
     assert_eq!(
         tab.recent_labels(),
@@ -292,7 +292,7 @@ fn actions_beyond_the_limits_of_a_recording_are_undone_and_saving_continues() {
         let mut tab = tab_with_write(url);
         let count = tab.player.session.past_actions().count();
         for byte in 0..6 {
-            let request = crate::kv::Request::put("big", vec![byte; 1_000_000]);
+            let request = quorum_kv::Request::put("big", vec![byte; 1_000_000]);
             tab.player
                 .session
                 .act(Action::Request {

@@ -1,9 +1,9 @@
 //! Tests of restoring the saved simulation run after a browser reload.
 
 use super::*;
-use crate::script::SCENARIOS;
 use crate::ui::storage::{RunSlot, StoredRun};
 use crate::ui::tools::{scenarios, share};
+use quorum_script::SCENARIOS;
 
 /// Returns the state that the app keeps in browser storage: the run's recording in Base64, and the playback position.
 pub(super) fn saved_state(page: &Page) -> (String, Option<SavedPosition>) {

@@ -2,10 +2,10 @@
 
 use super::dom::{Dom, text_content};
 use super::*;
-use crate::raft::rules::{Rule, Rules};
 use crate::ui::pages::{FocusKind, shortcut_message};
 use crate::ui::tools::inspector::operations;
-use crate::view::commands::Direction;
+use quorum_raft::rules::{Rule, Rules};
+use quorum_view::commands::Direction;
 
 impl Page {
     /// Presses the given keyboard shortcuts in order. Panics if a key is not bound.
@@ -143,7 +143,7 @@ fn stale_read_page() -> Page {
 
 #[test]
 fn properties_that_are_not_checked_after_a_recovery_have_no_tick() {
-    use crate::script::{Runner, Script};
+    use quorum_script::{Runner, Script};
     for (start, is_checked) in [("restart", true), ("start-alone", false)] {
         let text = format!(
             "start 1 member\nwait 1s\nput a 1 via infra1\nwait 1s\ncrash infra1\n{start} infra1"
@@ -338,7 +338,7 @@ fn member_faults_are_shown_as_badges() {
 #[test]
 fn a_link_that_is_cut_one_way_is_drawn_one_way() {
     let mut page = new_page(3);
-    let [from, to] = [2, 3].map(|id| crate::cluster::Address::Member(NodeId(id)));
+    let [from, to] = [2, 3].map(|id| quorum_cluster::Address::Member(NodeId(id)));
     page.send(Navigation::Select(CommandTarget::Link(from, to), false));
     page.send(PlayerMessage::SetLinkDirection(Direction::There));
     page.send(PlayerMessage::RunCommand(Command::Cut, ViewId::Selected));
@@ -359,7 +359,7 @@ fn a_link_that_is_cut_one_way_is_drawn_one_way() {
 #[test]
 fn link_cut_both_ways_is_one_line_unless_its_directions_differ() {
     let mut page = new_page(3);
-    let [from, to] = [2, 3].map(|id| crate::cluster::Address::Member(NodeId(id)));
+    let [from, to] = [2, 3].map(|id| quorum_cluster::Address::Member(NodeId(id)));
     page.send(Navigation::Select(CommandTarget::Link(from, to), false));
     page.send(PlayerMessage::RunCommand(Command::Cut, ViewId::Selected));
     let dom = page.dom();

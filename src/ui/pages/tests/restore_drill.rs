@@ -2,9 +2,9 @@
 
 use super::lesson::lesson_page;
 use super::*;
-use crate::lessons::{Block, StepPhase, Submission};
 use crate::ui::tools::console::EditorMessage;
 use crate::ui::tools::lesson;
+use quorum_lessons::{Block, StepPhase, Submission};
 
 /// The zero-based steps that have a task.
 const SAVE: usize = 0;

@@ -1,10 +1,10 @@
 //! Tests that a run keeps its console's files, and each branch its output.
 
 use super::*;
-use crate::timeline::BranchId;
 use crate::ui::player::Chunk;
 use crate::ui::storage::StorageArea;
 use crate::ui::tools::{branches, recent_runs};
+use quorum_timeline::BranchId;
 
 impl Tab {
     fn run(&mut self, line: &str) {

@@ -2,10 +2,10 @@
 
 use super::recent_runs::load_iframe;
 use super::*;
-use crate::lessons::{Homework, SharedLesson, StepPhase};
 use crate::ui::storage::{DraftMessage, StorageArea};
 use crate::ui::tools::lesson::{FormMessage, Message as Lesson};
 use crate::ui::tools::{notes, share, submissions, work_file};
+use quorum_lessons::{Homework, SharedLesson, StepPhase};
 
 /// A lesson with a question, a task with an explanation, and another question.
 pub(super) const LESSON: &str = "---\ntitle: T\nminutes: 1\nlearn: L.\n---\n```quorum\nstart 3 members\n```\n\

@@ -5,12 +5,12 @@
 use super::saved_work::{lesson_name, lesson_url};
 use super::tab::{FakeStorage, fake_clock};
 use super::*;
-use crate::lessons::StepPhase;
 use crate::ui::storage::{DraftMessage, StorageArea};
 use crate::ui::tools::lesson::{FormMessage, Message as Lesson};
-use crate::view::lesson::{LessonProgress, LessonWork};
 use proptest::prelude::*;
 use proptest::test_runner::{Config, RngSeed};
+use quorum_lesson_view::{LessonProgress, LessonWork};
+use quorum_lessons::StepPhase;
 use std::collections::{BTreeMap, BTreeSet};
 
 #[derive(Clone, Copy, Debug)]

@@ -1,9 +1,9 @@
 //! Tests of frame scheduling during playback: speed, throttling of side panels, and time slicing.
 
 use super::*;
-use crate::cluster::{Action, ClientId, Workload};
-use crate::raft::Role;
-use crate::view::{FlightView, WriteAvailability};
+use quorum_cluster::{Action, ClientId, Workload};
+use quorum_raft::Role;
+use quorum_view::{FlightView, WriteAvailability};
 
 /// Plays until the next scheduled frame. Returns the delay in wall-clock milliseconds.
 fn next_frame(page: &mut Page) -> u32 {

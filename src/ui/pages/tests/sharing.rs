@@ -1,13 +1,13 @@
 //! Tests of the *Share* dialog. The browser tests cover the saved files.
 
 use super::*;
-use crate::script::BlockView;
 use crate::ui::player::Chunk;
 use crate::ui::tools::image_export::{ImageKind, ImageView, Message as Image, StillFormat};
 use crate::ui::tools::{log_editor, share};
-use crate::view::image_export::animation::RangeHandle;
-use crate::view::scenarios::{CaptionedRun, opening_position};
 use pulldown_cmark::{Event, Options, Parser, Tag};
+use quorum_script::BlockView;
+use quorum_sharing::image_export::animation::RangeHandle;
+use quorum_view::scenarios::{CaptionedRun, opening_position};
 
 impl Tab {
     fn finish_planning(&mut self) {
@@ -287,7 +287,7 @@ fn long_run_says_that_the_handles_have_its_last_sixty_seconds() {
 fn animation_has_the_captions_of_a_scenario_on_every_screen() {
     let mut block = Tab::open("?playground&scenario=figure-8");
     let mut workbench = Tab::open("?workbench");
-    let scenario = crate::script::SCENARIOS
+    let scenario = quorum_script::SCENARIOS
         .iter()
         .find(|it| it.name == "figure-8");
     workbench.send(tools::scenarios::Message::Open(scenario.unwrap()));
@@ -442,7 +442,7 @@ fn export_chunk_loads_with_the_dialog_and_the_link_does_not_wait_for_it() {
 
 #[test]
 fn every_image_of_every_built_in_scenario_renders() {
-    for scenario in crate::script::SCENARIOS.iter() {
+    for scenario in quorum_script::SCENARIOS.iter() {
         let mut tab = Tab::open("?workbench");
         tab.send(tools::scenarios::Message::Open(scenario));
         tab.open_image_tab();
@@ -561,7 +561,7 @@ fn logs_are_linked_and_embedded_with_the_choice_to_hide_the_answers() {
     tab.send(Navigation::OpenView(ViewId::Embed));
     let embedded = tab.dom().attribute(".share iframe", "src").to_owned();
     tab.send(tools::embed::Message::SetFormat(
-        crate::view::embed::EmbedFormat::Element,
+        quorum_sharing::embed::EmbedFormat::Element,
     ));
     let element = tab.text("#embed-code");
     assert!(

@@ -1,8 +1,8 @@
 //! Tests of the document title and of link targets.
 
 use super::*;
-use crate::script::SCENARIOS;
 use crate::ui::tools::{lesson, scenarios};
+use quorum_script::SCENARIOS;
 
 const SOURCE: &str = "---\ntitle: Who leads?\nminutes: 1\nlearn: One leads.\n---\n```quorum\nstart 3 members\n\
     wait until leader\n```\n## First\nSee [another](../other/en.md).\n## Second\nMore words.\n";

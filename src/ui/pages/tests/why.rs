@@ -2,8 +2,8 @@
 
 use super::rendering::page_after_put;
 use super::*;
-use crate::raft::{Index, Term};
 use crate::ui::tools::{inspector, log};
+use quorum_raft::{Index, Term};
 
 const DETAILS: inspector::Message = inspector::Message::Why(inspector::why::Message::ToggleDetails);
 
@@ -186,7 +186,7 @@ fn answer_pauses_the_workbench_and_follows_the_sentence() {
     page.refresh();
     assert_eq!(question(&page), format!("Why is infra{leader} the leader?"));
     page.player.try_action(
-        crate::cluster::Action::StallDisk { member: NodeId(1) },
+        quorum_cluster::Action::StallDisk { member: NodeId(1) },
         ViewId::Stage,
     );
     page.refresh();

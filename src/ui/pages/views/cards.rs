@@ -1,6 +1,5 @@
 //! Decides whether a selection opens a card, and places the card on the stage or beside it.
 
-use crate::cluster::Action;
 use crate::ui::browser::media_matches;
 use crate::ui::components::button;
 use crate::ui::layout;
@@ -8,8 +7,9 @@ use crate::ui::pages::{Page, chunks};
 use crate::ui::player::{CardPlacement, Navigation, ViewId};
 use crate::ui::router::RouteId;
 use crate::ui::tools::{cards, stage};
-use crate::view::commands::CommandTarget;
-use crate::words::tr;
+use quorum_cluster::Action;
+use quorum_view::commands::CommandTarget;
+use quorum_words::tr;
 use yew::prelude::*;
 
 /// Media query for windows whose stage has no room for a card.

@@ -4,7 +4,7 @@ use super::loading::view_when_loaded;
 use crate::ui::pages::{Page, chunks};
 use crate::ui::player::{Chunk, ViewId};
 use crate::ui::tools::{figures, log};
-use crate::view::commands::CommandTarget;
+use quorum_view::commands::CommandTarget;
 use yew::prelude::*;
 
 /// Renders the view that has the stage. `ring` renders the ring.

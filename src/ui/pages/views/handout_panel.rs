@@ -1,15 +1,15 @@
 //! Composes a panel of a scenario's handout: the step's caption, its picture and its outcome.
 
 use super::image_figure::view_figure;
-use crate::script::BlockView;
 use crate::ui::components::view_text_lines;
 use crate::ui::player::Player;
 use crate::ui::tools::image_export::FrameOptions;
 use crate::ui::tools::stage;
-use crate::view::image_export::animation::MessageMotion;
-use crate::view::image_export::text_layout::{LINE_HEIGHT_EM, StyledText};
-use crate::view::scenarios::{Handout, HandoutPanel, text_direction};
-use crate::view::stage::geometry::format_coord;
+use quorum_script::BlockView;
+use quorum_sharing::image_export::animation::MessageMotion;
+use quorum_view::scenarios::{Handout, HandoutPanel, text_direction};
+use quorum_view::stage::geometry::format_coord;
+use quorum_view::text_layout::{LINE_HEIGHT_EM, StyledText};
 use yew::prelude::*;
 
 /// The width for which a panel is laid out. `styles/print.css` scales it down.

@@ -1,9 +1,9 @@
 //! Draws the view that an image has instead of the ring, or beside it.
 
-use crate::script::BlockView;
 use crate::ui::player::Player;
 use crate::ui::tools::image_export::FrameOptions;
 use crate::ui::tools::{figures, log, sequence};
+use quorum_script::BlockView;
 use yew::prelude::*;
 
 /// Renders the view of `options`, or the log that goes beside the ring.

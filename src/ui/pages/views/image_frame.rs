@@ -2,15 +2,15 @@
 
 use super::handout_panel;
 use super::image_figure::view_figure;
-use crate::script::BlockView;
 use crate::ui::components::{status_color_class, view_text_lines};
 use crate::ui::player::Player;
 use crate::ui::tools::image_export::{Drawings, FrameOptions, LAYOUT_SIZE};
 use crate::ui::tools::stage;
-use crate::view::image_export::animation::MessageMotion;
-use crate::view::image_export::text_layout::{LINE_HEIGHT_EM, StyledText};
-use crate::view::scenarios::{Handout, HandoutPanel};
-use crate::view::stage::geometry::format_coord;
+use quorum_script::BlockView;
+use quorum_sharing::image_export::animation::MessageMotion;
+use quorum_view::scenarios::{Handout, HandoutPanel};
+use quorum_view::stage::geometry::format_coord;
+use quorum_view::text_layout::{LINE_HEIGHT_EM, StyledText};
 use yew::prelude::*;
 
 /// The height of the caption and of the status line, which have room for two lines each.

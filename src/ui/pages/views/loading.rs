@@ -6,7 +6,7 @@ use crate::ui::layout;
 use crate::ui::pages::Page;
 use crate::ui::pages::chunks::needs::blocking_chunks;
 use crate::ui::player::Chunk;
-use crate::words::tr;
+use quorum_words::tr;
 use yew::prelude::*;
 
 /// Calls `render` if `chunk` is loaded, and otherwise renders a loading placeholder.

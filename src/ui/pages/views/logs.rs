@@ -4,7 +4,7 @@ use crate::ui::components::on_click;
 use crate::ui::pages::{Page, chunks};
 use crate::ui::player::Chunk;
 use crate::ui::tools::{cards, log_editor};
-use crate::words::tr;
+use quorum_words::tr;
 use yew::prelude::*;
 
 /// Returns the caption of the figure from the Raft paper that the *Logs* view shows, unless a scenario's bar has it.

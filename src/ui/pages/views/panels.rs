@@ -6,7 +6,7 @@ use crate::ui::components::close_button;
 use crate::ui::pages::{Page, chunks};
 use crate::ui::player::{Chunk, Navigation, ViewId};
 use crate::ui::tools::{client, recent_runs, stage, status_line};
-use crate::words::tr;
+use quorum_words::tr;
 use yew::prelude::*;
 
 pub fn view_stage(page: &Page) -> Html {

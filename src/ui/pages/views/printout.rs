@@ -2,8 +2,6 @@
 //! It exists only while the browser prints. Diagrams have fixed sizes, because no resize events fire during print layout.
 
 use super::sharing::screen_view;
-use crate::lessons::UiPart;
-use crate::script::BlockView;
 use crate::ui::browser::{base_url, svg_data_url};
 use crate::ui::components::view_spans;
 use crate::ui::layout::view_brand;
@@ -13,8 +11,10 @@ use crate::ui::router::Location;
 use crate::ui::tools::image_export::{ImageKind, ImageView};
 use crate::ui::tools::lesson::PrintedStep;
 use crate::ui::tools::{figures, knowledge, lesson, log, sequence, stage};
-use crate::view::image_export::notable_event_positions;
-use crate::words::tr;
+use quorum_lessons::UiPart;
+use quorum_script::BlockView;
+use quorum_sharing::image_export::notable_event_positions;
+use quorum_words::tr;
 use yew::prelude::*;
 
 /// The width and height in pixels of a cluster diagram that is printed beside a lesson step's text.
@@ -84,7 +84,7 @@ fn run_printout(page: &Page, view: ImageView) -> Html {
     let events = notable_event_positions(session, limit).into_iter().map(|at| {
         let mut past = session.clone();
         past.seek_position(at);
-        html! { <tr><th scope="row">{at.time.to_string()}</th><td>{crate::view::image_export::caption(&past)}</td></tr> }
+        html! { <tr><th scope="row">{at.time.to_string()}</th><td>{quorum_sharing::image_export::caption(&past)}</td></tr> }
     });
     let events: Vec<Html> = events.collect();
     html! {

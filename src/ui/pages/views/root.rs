@@ -7,7 +7,7 @@ use crate::ui::pages::shortcuts::help_entries;
 use crate::ui::pages::{Page, chunks};
 use crate::ui::player::{Chunk, ViewId};
 use crate::ui::tools::{branches, help, share};
-use crate::words::{language, tr};
+use quorum_words::{language, tr};
 use yew::prelude::*;
 
 pub fn view_page(page: &Page) -> Html {

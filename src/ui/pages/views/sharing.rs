@@ -2,8 +2,6 @@
 
 use super::image_frame::ImageDrawings;
 use super::loading::view_when_loaded;
-use crate::script::BlockView;
-use crate::timeline::MAX_LINK;
 use crate::ui::browser::base_url;
 use crate::ui::pages::{Page, chunks};
 use crate::ui::player::{Chunk, Exports, Navigation, ViewId, dispatcher};
@@ -15,8 +13,10 @@ use crate::ui::tools::image_export::{
 use crate::ui::tools::{
     code_block, embed, figures, log, log_editor, recent_runs, sequence, share, stage,
 };
-use crate::view::image_export::animation::CaptionedScript;
-use crate::words::tr;
+use quorum_script::BlockView;
+use quorum_sharing::image_export::animation::CaptionedScript;
+use quorum_timeline::MAX_LINK;
+use quorum_words::tr;
 use yew::prelude::*;
 
 /// The width and the height of an image of only the ring.

@@ -7,7 +7,7 @@ use crate::ui::components::{ViewSwitch, on_click};
 use crate::ui::pages::Page;
 use crate::ui::player::{Navigation, ViewId};
 use crate::ui::tools::{scenarios, stage, what_if};
-use crate::words::tr;
+use quorum_words::tr;
 use yew::prelude::*;
 
 /// Renders the workbench's central area. It shows one view of the run, or two runs side by side.

@@ -1,7 +1,7 @@
 //! The document title, shown in the browser tab.
 
 use crate::ui::pages::Page;
-use crate::words::{key, tr};
+use quorum_words::{key, tr};
 
 /// Returns the document title, with the most specific part first because tabs truncate it. Returns `None` while a
 /// lesson is loading, and in the playground, which keeps the site's title.

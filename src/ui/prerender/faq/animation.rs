@@ -1,13 +1,13 @@
 //! Serializes the keyframes of an FAQ animation for `start/faq-player.js`.
 
 use super::diagram::{DiagramLayout, term_color_class, view_client_cards};
-use crate::lessons::Step;
 use crate::ui::components::render_to_string;
 use crate::ui::prerender::content::FaqQuestion;
 use crate::ui::prerender::markup::HtmlInterner;
-use crate::view::MessageShape;
-use crate::view::lesson::{FaqMessage, FaqScene, KeyframeContent};
-use crate::view::stage::geometry::format_coord;
+use quorum_lesson_view::{FaqMessage, FaqScene, KeyframeContent};
+use quorum_lessons::Step;
+use quorum_view::MessageShape;
+use quorum_view::stage::geometry::format_coord;
 use serde_json::{Value, json};
 use yew::prelude::*;
 

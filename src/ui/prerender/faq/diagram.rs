@@ -1,17 +1,17 @@
 //! SVG diagrams for the FAQ pages: a simplified, fixed-size version of the stage (cluster diagram). Members and
 //! partitions have the stage's classes, and are styled by `styles/stage/members.css` and `values.css`.
 
-use crate::cluster::{Address, ClientId};
-use crate::raft::quorum::majority;
 use crate::ui::components::{
     crash_cross, customer_icon, leader_crown, member_shape, pod_icon, view_centred_rect,
 };
 use crate::ui::prerender::content::FaqQuestion;
-use crate::view::lesson::{ClientOutcome, ClusterState, FaqMember, FaqRole, KeyframeContent};
-use crate::view::replication::{display_width, truncate, truncate_key};
-use crate::view::stage::geometry::{MemberMetrics, Point, format_coord, ring_angle, svg_translate};
-use crate::view::stage::partition_lines::polyline;
-use crate::words::tr;
+use quorum_cluster::{Address, ClientId};
+use quorum_lesson_view::{ClientOutcome, ClusterState, FaqMember, FaqRole, KeyframeContent};
+use quorum_raft::quorum::majority;
+use quorum_view::replication::{display_width, truncate, truncate_key};
+use quorum_view::stage::geometry::{MemberMetrics, Point, format_coord, ring_angle, svg_translate};
+use quorum_view::stage::partition_lines::polyline;
+use quorum_words::tr;
 use std::collections::BTreeMap;
 use yew::prelude::*;
 

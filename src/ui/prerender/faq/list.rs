@@ -5,7 +5,7 @@ use crate::ui::prerender::content::{FaqQuestion, SiteContent};
 use crate::ui::prerender::rich_text::{split_first_sentence, tr_html, view_backticked};
 use crate::ui::prerender::static_page::PageDraft;
 use crate::ui::prerender::urls::page_url_suffix;
-use crate::words::{key, language, tr};
+use quorum_words::{key, language, tr};
 use yew::prelude::*;
 
 pub(super) fn list_page(content: &SiteContent) -> PageDraft {

@@ -2,7 +2,6 @@
 
 use super::animation;
 use super::diagram::{draw_initial_state, draw_thumbnail, term_color_class, view_client_cards};
-use crate::lessons::Step;
 use crate::ui::prerender::content::{FaqQuestion, SiteContent};
 use crate::ui::prerender::markup::raw_html;
 use crate::ui::prerender::rich_text::{
@@ -10,8 +9,9 @@ use crate::ui::prerender::rich_text::{
 };
 use crate::ui::prerender::static_page::PageDraft;
 use crate::ui::prerender::urls::{app_url, page_url_suffix};
-use crate::view::lesson::{ClientOutcome, FaqScene, KeyframeContent};
-use crate::words::{key, language, tr};
+use quorum_lesson_view::{ClientOutcome, FaqScene, KeyframeContent};
+use quorum_lessons::Step;
+use quorum_words::{key, language, tr};
 use yew::prelude::*;
 
 pub(super) async fn question_page(

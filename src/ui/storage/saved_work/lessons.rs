@@ -1,9 +1,9 @@
 //! The storage keys of each lesson's work.
 
 use super::{SavedWork, add_missing};
-use crate::lessons::Homework;
 use crate::ui::storage::{EntryList, StorageArea};
-use crate::view::lesson::{LessonProgress, LessonWork};
+use quorum_lesson_view::{LessonProgress, LessonWork};
+use quorum_lessons::Homework;
 use std::rc::Rc;
 
 /// The lists with one entry per lesson: its progress, its answers, and how often it was cleared. The home page reads the

@@ -11,7 +11,7 @@ pub use draft::{Draft, DraftMessage};
 pub use draft_store::{DraftStore, LESSON_EDITOR, NOTES_EDITOR_PREFIX};
 
 use super::{MemoryArea, StorageArea};
-use crate::view::lesson::{LessonWork, WorkFile};
+use quorum_lesson_view::{LessonWork, WorkFile};
 use std::rc::Rc;
 
 const EXPERIMENTS_KEY: &str = "quorum.experiments";

@@ -6,20 +6,19 @@ mod view;
 
 pub use view::{view, view_just_delivered};
 
-use crate::cluster::Action;
-use crate::raft::NodeId;
-use crate::sim::FlightId;
-use crate::timeline::Position;
 use crate::ui::player::{
     Chunk, Effect, Permission, Player, PlayerMessage, RefreshFrequency, Tool, ViewId,
 };
-use crate::view::commands::{Command, CommandTarget};
-use crate::view::inspector::cards::{MemberCard, MessageCard};
-use crate::view::playground::ClientSettings;
 use partition::PartitionDraft;
+use quorum_cluster::Action;
+use quorum_raft::NodeId;
+use quorum_sim::FlightId;
+use quorum_timeline::Position;
+use quorum_view::commands::{Command, CommandTarget};
+use quorum_view::inspector::cards::{MemberCard, MessageCard};
+use quorum_view::playground::ClientSettings;
 
 #[derive(Clone, PartialEq, Debug)]
-#[non_exhaustive]
 pub enum Message {
     /// Opens a card, or closes it if it is open. The flag moves the focus into the card.
     Toggle(CommandTarget, bool),
@@ -55,7 +54,6 @@ enum Card {
 }
 
 #[derive(Default)]
-#[non_exhaustive]
 pub struct State {
     card: Card,
     /// The message that the paused *Logs* view explains while no card is open.

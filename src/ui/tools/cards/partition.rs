@@ -1,13 +1,13 @@
 //! The network's card. The user chooses any sides on the stage, and then applies them as one action.
 
 use super::Message;
-use crate::cluster::{Action, LinkFault, Links};
-use crate::raft::NodeId;
 use crate::ui::components::{button, dropdown};
 use crate::ui::player::{Permission, Player, ViewId};
-use crate::view::commands::{Direction, Parameter};
-use crate::view::stage::CutDraft;
-use crate::words::{Key, key, tr, tr_with};
+use quorum_cluster::{Action, LinkFault, Links};
+use quorum_raft::NodeId;
+use quorum_view::commands::{Direction, Parameter};
+use quorum_view::stage::CutDraft;
+use quorum_words::{Key, key, tr, tr_with};
 use yew::prelude::*;
 
 /// A fault on all links between the sides.

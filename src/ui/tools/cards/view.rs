@@ -7,11 +7,11 @@ use crate::ui::components::{
     view_receiver_checks,
 };
 use crate::ui::player::Player;
-use crate::view::RoleView;
-use crate::view::commands::{Command, CommandTarget};
-use crate::view::inspector::cards::{CardAction, MemberCard, MessageCard};
-use crate::view::replication::{truncate_command, truncate_key};
-use crate::words::tr;
+use quorum_view::RoleView;
+use quorum_view::commands::{Command, CommandTarget};
+use quorum_view::inspector::cards::{CardAction, MemberCard, MessageCard};
+use quorum_view::replication::{truncate_command, truncate_key};
+use quorum_words::tr;
 use yew::prelude::*;
 
 /// The maximum width of a key, a value or a field, in monospace columns.

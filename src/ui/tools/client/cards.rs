@@ -6,11 +6,11 @@ use super::{Message, State};
 use crate::ui::components::{on_click, status_color_class};
 use crate::ui::player::{Permission, Player};
 use crate::ui::scheduler::{Memo, memo};
-use crate::view::internal::client_letter;
-use crate::view::playground::{CLIENT_IDS, ClientCard, RequestView, TourHighlight};
-use crate::view::replication::{truncate_command, truncate_value};
-use crate::view::request_form::RequestRow;
-use crate::words::tr;
+use quorum_view::playground::{CLIENT_IDS, ClientCard, RequestView, TourHighlight};
+use quorum_view::replication::{truncate_command, truncate_value};
+use quorum_view::request_form::RequestRow;
+use quorum_view::wording::labels::client_letter;
+use quorum_words::tr;
 use yew::prelude::*;
 
 /// The maximum width of a key or a value on a card, in monospace columns.

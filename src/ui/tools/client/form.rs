@@ -1,15 +1,15 @@
 //! A client's controls on every screen: the key and value fields, the endpoint, *Write*, *Read* and their menu.
 
 use super::{Message, State};
-use crate::cluster::ClientId;
-use crate::raft::NodeId;
 use crate::ui::components::{input_value, on_click, on_input};
 use crate::ui::player::{Control, Navigation, Permission, Player, dispatcher};
 use crate::ui::scheduler::Memo;
-use crate::view::internal::client_letter;
-use crate::view::playground::{ClientCard, ClientCommand, KEY, TourHighlight};
-use crate::view::replication::{Abbreviations, truncate_key, truncate_value};
-use crate::words::{key, tr, tr_with};
+use quorum_cluster::ClientId;
+use quorum_raft::NodeId;
+use quorum_view::playground::{ClientCard, ClientCommand, KEY, TourHighlight};
+use quorum_view::replication::{Abbreviations, truncate_key, truncate_value};
+use quorum_view::wording::labels::client_letter;
+use quorum_words::{key, tr, tr_with};
 use yew::prelude::*;
 
 /// The maximum width of a key or a value on a button, in monospace columns.

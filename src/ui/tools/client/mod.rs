@@ -14,22 +14,21 @@ pub use cards::{view_cards, view_cards_without_form, view_short_list};
 pub use form::Commands;
 pub use panel::{view_form, view_list};
 
-use crate::cluster::{ClientId, OperationId};
-use crate::raft::NodeId;
-use crate::timeline::BranchId;
 use crate::ui::player::{Chunk, Effect, FastForwardTarget, Player, RefreshFrequency, Tool};
-use crate::view::playground::{
+use quorum_cluster::{ClientId, OperationId};
+use quorum_raft::NodeId;
+use quorum_timeline::BranchId;
+use quorum_view::playground::{
     CLIENT_IDS, ClientCard, ClientCommand, ClientSettings, RequestView, WriteTracker,
 };
-use crate::view::replication::ShownKey;
-use crate::view::request_form::{RequestRow, WriteStates};
+use quorum_view::replication::ShownKey;
+use quorum_view::request_form::{RequestRow, WriteStates};
 
 /// The longest time that a client waits for a response, in simulated microseconds.
 const MAX_WAIT_US: u64 = 20_000_000;
 const FIRST: ClientId = CLIENT_IDS[0];
 
 #[derive(Clone, PartialEq, Eq, Debug)]
-#[non_exhaustive]
 pub enum Message {
     SetKey(ClientId, String),
     SetValue(ClientId, String),
@@ -46,7 +45,6 @@ pub enum Message {
     SkipToResponse(OperationId),
 }
 
-#[non_exhaustive]
 pub struct State {
     /// The clients' endpoints, and the text in their fields.
     pub settings: ClientSettings,

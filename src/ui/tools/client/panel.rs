@@ -3,13 +3,13 @@
 use super::form::{ClientForm, Commands};
 use super::request_list::view_request_list;
 use super::{Message, State};
-use crate::cluster::OperationId;
 use crate::ui::components::{button, error_alert, resume_button};
 use crate::ui::player::{Player, ViewId};
 use crate::ui::scheduler::{Memo, memo};
-use crate::view::playground::Response;
-use crate::view::request_form::RequestRow;
-use crate::words::tr;
+use quorum_cluster::OperationId;
+use quorum_view::playground::Response;
+use quorum_view::request_form::RequestRow;
+use quorum_words::tr;
 use yew::prelude::*;
 
 /// The time after which a pending request gets a button that skips to its response, in simulated microseconds.

@@ -5,12 +5,12 @@ use crate::ui::components::{
 };
 use crate::ui::player::{Navigation, Permission, Player, PlayerMessage, WhyPlacement};
 use crate::ui::scheduler::{Memo, Shared, keyed_memo};
-use crate::view::inspector::why::Topic;
-use crate::view::playground::Response;
-use crate::view::replication::{truncate_key, truncate_value};
-use crate::view::request_form::RequestRow;
-use crate::view::{Names, names};
-use crate::words::tr;
+use quorum_view::inspector::why::Topic;
+use quorum_view::playground::Response;
+use quorum_view::replication::{truncate_key, truncate_value};
+use quorum_view::request_form::RequestRow;
+use quorum_view::{Names, names};
+use quorum_words::tr;
 use yew::prelude::*;
 
 /// The maximum width of a read's result, in monospace columns.

@@ -1,12 +1,12 @@
 //! Turns a client's form into a request.
 
 use super::{FIRST, State, has_single_form};
-use crate::cluster::{Action, ClientId};
-use crate::kv::Request;
 use crate::ui::player::{Effect, Player, ViewId};
-use crate::view::playground::{ClientCard, ClientCommand};
-use crate::view::request_form::{Verb, choose_client, request};
-use crate::view::{ClientView, client_views};
+use quorum_cluster::{Action, ClientId};
+use quorum_kv::Request;
+use quorum_view::playground::{ClientCard, ClientCommand};
+use quorum_view::request_form::{Verb, choose_client, request};
+use quorum_view::{ClientView, client_views};
 
 /// The selectors of each client's key and value fields.
 const FIELDS: [[&str; 2]; 2] = [

@@ -1,10 +1,10 @@
 //! Tests of the client tool on its own.
 
 use super::*;
-use crate::cluster::{Action, WorldOptions};
-use crate::timeline::Session;
 use crate::ui::player::ViewId;
-use crate::view::OutcomeView;
+use quorum_cluster::{Action, WorldOptions};
+use quorum_timeline::Session;
+use quorum_view::OutcomeView;
 
 fn new_fixture() -> (Player, State) {
     let mut session = Session::new(WorldOptions::with_members(3), 7).unwrap();
@@ -92,6 +92,6 @@ fn input_that_a_task_needs_is_sent_unchanged() {
     write.update(Message::Send(FIRST, ClientCommand::Write), &mut player);
     assert_eq!(
         player.session.operations().get(0).unwrap().request(),
-        Some(&crate::kv::Request::put("a ", ""))
+        Some(&quorum_kv::Request::put("a ", ""))
     );
 }

@@ -2,8 +2,8 @@
 
 use super::State;
 use super::screen::Scrollback;
-use crate::timeline::{BranchId, BranchInfo, Session};
 use crate::ui::player::Player;
+use quorum_timeline::{BranchId, BranchInfo, Session};
 
 /// The output of a branch other than the current one.
 pub(super) struct ParkedOutput {

@@ -1,9 +1,9 @@
 //! `ConsoleCommand`: the state of a console command while it runs in the simulated cluster.
 
-use crate::cluster::kubernetes::Kubectl;
-use crate::cluster::{Action, ClientId, ProcessId, Program, ProgramEvent, Signal};
-use crate::etcdctl::{JobSignal, JobState, Process, ProcessEffects, job_line};
-use crate::sim::SimTime;
+use quorum_cluster::kubernetes::Kubectl;
+use quorum_cluster::{Action, ClientId, ProcessId, Program, ProgramEvent, Signal};
+use quorum_etcdctl::{JobSignal, JobState, Process, ProcessEffects, job_line};
+use quorum_sim::SimTime;
 
 /// Returns the client that must run `program` (`kubectl` has a dedicated one), or `None` if any client can run it.
 pub fn required_client_for(program: &Program) -> Option<ClientId> {

@@ -1,15 +1,14 @@
 //! The text box that `vi` and `nano` open.
 
 use super::{Message, State};
-use crate::etcdctl::EditedFile;
 use crate::ui::components::{Dialog, button, on_input};
 use crate::ui::player::{Effect, Player, dispatcher};
-use crate::words::tr;
+use quorum_etcdctl::EditedFile;
+use quorum_words::tr;
 use yew::prelude::*;
 
 /// User input to the editor.
 #[derive(Clone, PartialEq, Eq, Debug)]
-#[non_exhaustive]
 pub enum EditorMessage {
     SetText(String),
     Save,

@@ -3,11 +3,11 @@
 
 use super::console_command::ConsoleCommand;
 use super::{OutputStyle, State};
-use crate::cluster::Signal;
-use crate::etcdctl::{JobCommand, JobSignal, JobState, SIGKILL_EXIT_CODE, was_interrupted};
-use crate::sim::SimTime;
 use crate::ui::player::Player;
-use crate::view::client_name;
+use quorum_cluster::Signal;
+use quorum_etcdctl::{JobCommand, JobSignal, JobState, SIGKILL_EXIT_CODE, was_interrupted};
+use quorum_sim::SimTime;
+use quorum_view::client_name;
 
 impl State {
     /// Assigns the next shell job number to a command, and prints it with the name of the command's simulated client.

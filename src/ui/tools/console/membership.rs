@@ -2,14 +2,14 @@
 //! attempts until the cluster is healthy.
 
 use super::{Message, OutputStyle, State};
-use crate::cluster::{Member, OperationId};
-use crate::etcdctl::Shell;
-use crate::raft::NodeId;
 use crate::ui::components::button;
 use crate::ui::player::{Effect, Navigation, Permission, Player, ViewId};
-use crate::view::inspector::why::Topic;
-use crate::view::membership_change::{MembershipChange, NextStep};
-use crate::words::tr;
+use quorum_cluster::{Member, OperationId};
+use quorum_etcdctl::Shell;
+use quorum_raft::NodeId;
+use quorum_view::inspector::why::Topic;
+use quorum_words::tr;
+use quorum_workbench::membership_change::{MembershipChange, NextStep};
 use yew::prelude::*;
 
 /// A membership change in progress.

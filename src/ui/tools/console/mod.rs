@@ -1,6 +1,6 @@
 //! The etcdctl console: a shell whose commands run against the simulated cluster, in simulated time.
 //!
-//! [`Shell`] and [`Process`](crate::etcdctl::Process) interpret command lines and produce their output; this module
+//! [`Shell`] and [`Process`](quorum_etcdctl::Process) interpret command lines and produce their output; this module
 //! connects them to the simulation run. All output is tagged with the simulation step at which it was printed, so
 //! seeking back shows the console as it was then. Each timeline branch has its own output and commands.
 
@@ -26,19 +26,19 @@ pub use editor::EditorMessage;
 pub use panel::view;
 pub use screen::{OutputBlock, OutputStyle, Screen};
 
-use crate::cluster::{Action, World};
-use crate::etcdctl::{LineResult, ProcessEffects, Shell};
-use crate::raft::NodeId;
-use crate::timeline::BranchId;
 use crate::ui::player::{Chunk, Permission, Player, Tool};
 use crate::ui::storage::StoredConsole;
-use crate::view::{
-    client_views, inspector::keys::clipped, lossy_text, request_form::choose_client,
-};
-use crate::words::tr;
 use branches::ParkedOutput;
 use console_command::{ConsoleCommand, required_client_for};
 use history_search::HistorySearch;
+use quorum_cluster::{Action, World};
+use quorum_etcdctl::{LineResult, ProcessEffects, Shell};
+use quorum_raft::NodeId;
+use quorum_timeline::BranchId;
+use quorum_view::inspector::keys::clipped;
+use quorum_view::request_form::choose_client;
+use quorum_view::{client_views, lossy_text};
+use quorum_words::tr;
 use std::collections::VecDeque;
 
 /// The length to which the prompt shortens the working directory, to leave room for typing on a phone.

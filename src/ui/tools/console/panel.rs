@@ -3,16 +3,16 @@
 use super::membership::WaitNotice;
 use super::screen::join_partial_lines;
 use super::{Message, OutputBlock, OutputStyle, State, editor, table};
-use crate::cluster::{EtcdVersion, Member};
-use crate::raft::NodeId;
 use crate::ui::browser::{focus, scroll_to_end};
 use crate::ui::components::{
     autoscroll_list, endpoint_select, error_alert, on_click, on_input, resume_button,
 };
 use crate::ui::player::{Player, ViewId, dispatcher};
 use crate::ui::scheduler::{Memo, Shared, keyed_memo, memo};
-use crate::view::Names;
-use crate::words::tr;
+use quorum_cluster::{EtcdVersion, Member};
+use quorum_raft::NodeId;
+use quorum_view::Names;
+use quorum_words::tr;
 use wasm_bindgen::JsCast;
 use web_sys::{ClipboardEvent, HtmlInputElement};
 use yew::prelude::*;

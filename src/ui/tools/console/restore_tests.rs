@@ -2,12 +2,12 @@
 
 use super::tests::Harness;
 use super::{EditorMessage, Message, OutputStyle, State};
-use crate::cluster::{Action, WorldOptions};
-use crate::raft::NodeId;
-use crate::sim::SimTime;
-use crate::timeline::Session;
 use crate::ui::player::{Player, Tool};
-use crate::view::settings::set_up_by_kubeadm;
+use quorum_cluster::{Action, WorldOptions};
+use quorum_raft::NodeId;
+use quorum_sim::SimTime;
+use quorum_timeline::Session;
+use quorum_view::settings::set_up_by_kubeadm;
 
 const MANIFEST: &str = "/etc/kubernetes/manifests/etcd.yaml";
 const CERTIFICATES: &str = "export ETCDCTL_CACERT=/etc/kubernetes/pki/etcd/ca.crt ETCDCTL_CERT=/etc/kubernetes/pki/etcd/server.crt ETCDCTL_KEY=/etc/kubernetes/pki/etcd/server.key";

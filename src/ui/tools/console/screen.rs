@@ -1,8 +1,8 @@
 //! The console's scrollback buffer, in which all output is tagged with the simulation step that printed it.
 
-use crate::etcdctl::{HINT_PREFIX, Output, Stream, was_interrupted};
 use crate::ui::scheduler::Shared;
-use crate::words::tr;
+use quorum_etcdctl::{HINT_PREFIX, Output, Stream, was_interrupted};
+use quorum_words::tr;
 use std::rc::Rc;
 
 const MAX_SCROLLBACK_BLOCKS: usize = 2_000;

@@ -3,8 +3,8 @@
 use super::State;
 use super::branches::ParkedOutput;
 use super::screen::{OutputBlock, OutputStyle, Scrollback};
-use crate::timeline::Session;
 use crate::ui::storage::StoredConsole;
+use quorum_timeline::Session;
 use std::rc::Rc;
 
 /// The amount of output that is saved. The current branch comes first, and then those that were left last.

@@ -3,13 +3,13 @@
 
 use super::console_command::ConsoleCommand;
 use super::{OutputStyle, State};
-use crate::cluster::{
+use crate::ui::player::Player;
+use quorum_cluster::{
     Action, ActionError, Member, ProcessId, ProgramEvent, TraceEvent, TraceEventKind,
 };
-use crate::etcdctl::ProcessEffects;
-use crate::timeline::Session;
-use crate::ui::player::Player;
-use crate::words::tr;
+use quorum_etcdctl::ProcessEffects;
+use quorum_timeline::Session;
+use quorum_words::tr;
 use std::mem::take;
 
 impl State {

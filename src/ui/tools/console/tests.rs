@@ -3,12 +3,12 @@
 use super::panel::{apply_edit_key, message_for_key};
 use super::screen::join_partial_lines;
 use super::{Message, OutputStyle, State};
-use crate::cluster::{Action, Certificates, DataChange, WorldOptions, default_peer_url};
-use crate::raft::NodeId;
-use crate::timeline::Session;
 use crate::ui::player::{Permission, Permissions, Player, Tool};
-use crate::view::inspector::checks::checks_view;
-use crate::view::settings::set_up_by_kubeadm;
+use quorum_cluster::{Action, Certificates, DataChange, WorldOptions, default_peer_url};
+use quorum_raft::NodeId;
+use quorum_timeline::Session;
+use quorum_view::inspector::checks::checks_view;
+use quorum_view::settings::set_up_by_kubeadm;
 
 /// A simulation run with its console.
 pub(super) struct Harness {
@@ -517,7 +517,7 @@ fn console_requires_the_write_permission() {
 fn kubeadm_cluster_requires_client_certificates() {
     let mut page = Harness::new();
     page.crash_all();
-    let launch = Box::new(crate::cluster::Launch::kubeadm());
+    let launch = Box::new(quorum_cluster::Launch::kubeadm());
     let (session, machine) = (&mut page.player.session, NodeId(1));
     session.act(Action::Launch { machine, launch }).unwrap();
     page.advance(2_000_000);
@@ -620,7 +620,7 @@ fn background_jobs_are_clients_that_can_be_stopped_and_killed() {
     page.run_line("etcdctl watch a &");
     page.run_line("etcdctl watch b &");
     page.advance(500_000);
-    let clients = crate::view::client_views(&page.player.session);
+    let clients = quorum_view::client_views(&page.player.session);
     assert_eq!(clients.iter().filter(|client| client.busy).count(), 3);
     assert_eq!(clients.iter().filter(|client| client.paused).count(), 1);
     page.run_line("jobs");
@@ -635,7 +635,7 @@ fn background_jobs_are_clients_that_can_be_stopped_and_killed() {
     page.send(Message::Interrupt);
     page.advance(500_000);
     assert!(!page.console.is_busy(), "{}", page.output());
-    let clients = crate::view::client_views(&page.player.session);
+    let clients = quorum_view::client_views(&page.player.session);
     assert!(clients.iter().all(|client| !client.busy && !client.paused));
 }
 

@@ -6,16 +6,16 @@ mod scorm;
 #[cfg(test)]
 mod tests;
 
-use crate::script::BlockView;
 use crate::ui::player::{Chunk, Permission, Player, Tool, ViewId};
 use crate::ui::router::{Location, Parameter};
-use crate::view::embed::{
+pub use panel::view;
+use quorum_script::BlockView;
+use quorum_sharing::embed::{
     EmbedContent, EmbedFormat, EmbedOptions, ShareableLesson, cut_links_url_value, roles_url_value,
 };
-use crate::view::frame;
-use crate::view::playground::supports_session;
-use crate::words::tr;
-pub use panel::view;
+use quorum_view::frame;
+use quorum_view::playground::supports_session;
+use quorum_words::tr;
 
 #[derive(Clone, PartialEq, Debug)]
 pub enum Message {
@@ -50,7 +50,6 @@ pub enum Message {
 
 /// The page of the app that displays an embedded simulation run.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Default)]
-#[non_exhaustive]
 pub enum EmbedLayout {
     #[default]
     Playground,

@@ -1,13 +1,13 @@
 //! Renders the *Embed* tab: the options, the live preview and the snippet to copy.
 
 use super::{EmbedLayout, Message, State, scorm};
-use crate::lessons::PackagedLesson;
-use crate::script::BlockView;
 use crate::ui::browser::{base_url, copy_field, is_localhost_or_file, is_single_file, window_size};
 use crate::ui::components::{copy_status_text, dropdown, input_value, on_input, segment_button};
 use crate::ui::player::{Permission, ViewId, dispatcher};
-use crate::view::embed::{EmbedFormat, EmbedOptions, ShareableLesson};
-use crate::words::{Language, key, tr};
+use quorum_lessons::PackagedLesson;
+use quorum_script::BlockView;
+use quorum_sharing::embed::{EmbedFormat, EmbedOptions, ShareableLesson};
+use quorum_words::{Language, key, tr};
 use yew::prelude::*;
 
 /// The maximum width and height of the embed preview.

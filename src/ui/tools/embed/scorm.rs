@@ -1,10 +1,10 @@
 //! Exports a lesson as a SCORM package for a learning management system (LMS), using files from the app's own site.
 
 use super::Message;
-use crate::lessons::{PackagedLesson, SCORM_ASSETS, build_scorm_package};
 use crate::ui::browser::{download_bytes, fetch_text};
 use crate::ui::player::dispatcher;
-use crate::words::tr;
+use quorum_lessons::{PackagedLesson, SCORM_ASSETS, build_scorm_package};
+use quorum_words::tr;
 use std::cell::RefCell;
 use std::rc::Rc;
 use yew::Callback;

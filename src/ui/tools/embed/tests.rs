@@ -1,8 +1,8 @@
 //! Tests of the URL and size that the *Embed* dialog's options produce.
 
 use super::*;
-use crate::cluster::WorldOptions;
-use crate::timeline::Session;
+use quorum_cluster::WorldOptions;
+use quorum_timeline::Session;
 
 fn open_dialog(lesson: Option<ShareableLesson>) -> State {
     let player = Player::new(Session::new(WorldOptions::with_members(3), 7).unwrap());

@@ -4,15 +4,14 @@ mod view;
 
 pub use view::{view, view_list_button};
 
-use crate::cluster::Action;
 use crate::ui::player::{Chunk, Effect, Permission, PlaybackHold, Player, Tool, ViewId};
 use crate::ui::storage::RunActions;
-use crate::view::playground::experiments::{EXPERIMENTS, Experiment, ExperimentPrompt};
-use crate::view::playground::{ClientSettings, RequestView};
-use crate::words::tr;
+use quorum_cluster::Action;
+use quorum_view::playground::experiments::{EXPERIMENTS, Experiment, ExperimentPrompt};
+use quorum_view::playground::{ClientSettings, RequestView};
+use quorum_words::tr;
 
 #[derive(Clone, PartialEq, Debug)]
-#[non_exhaustive]
 pub enum Message {
     ToggleList,
     /// Replaces the run with that of the named experiment.
@@ -24,7 +23,6 @@ pub enum Message {
 }
 
 #[derive(Default)]
-#[non_exhaustive]
 pub struct State {
     /// The name of the experiment that was started last, and the `Player::run_generation` of its run.
     pub started: Option<(String, u64)>,

@@ -4,8 +4,8 @@ use super::{Message, State};
 use crate::ui::components::{button, close_button, on_click, view_markup};
 use crate::ui::player::{Permissions, Player};
 use crate::ui::router::{Location, Parameter};
-use crate::view::playground::experiments::{EXPERIMENTS, Experiment};
-use crate::words::{language, tr};
+use quorum_view::playground::experiments::{EXPERIMENTS, Experiment};
+use quorum_words::{language, tr};
 use yew::prelude::*;
 
 /// Renders a button that opens the list. It doesn't need the experiments' Wasm chunk.

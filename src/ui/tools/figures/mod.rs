@@ -8,18 +8,17 @@ mod states;
 pub use quorum_table::{view_quorum_buttons, view_quorum_still};
 pub use states::view_states_still;
 
-use crate::sim::SimTime;
-use crate::timeline::Position;
 use crate::ui::browser::initial_element_size;
 use crate::ui::components::error_alert;
 use crate::ui::player::{Chunk, PlaybackHold, Player, Tool, ViewId};
-use crate::words::tr;
 use measured::Measured;
+use quorum_sim::SimTime;
+use quorum_timeline::Position;
+use quorum_words::tr;
 pub use states::StatesOptions;
 use yew::prelude::*;
 
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-#[non_exhaustive]
 pub enum Message {
     /// Reports the width and height of the figure's place.
     Resized(u32, u32),
@@ -28,7 +27,6 @@ pub enum Message {
 }
 
 #[derive(Default)]
-#[non_exhaustive]
 pub struct State {
     size: Option<(f64, f64)>,
 }

@@ -2,8 +2,8 @@
 
 use super::shapes::{view_centred, view_label, view_rect, view_svg};
 use crate::ui::player::Player;
-use crate::view::quorum_table::{QuorumRow, QuorumTable};
-use crate::words::tr;
+use quorum_view::quorum_table::{QuorumRow, QuorumTable};
+use quorum_words::tr;
 use yew::prelude::*;
 
 const MARGIN: f64 = 8.0;

@@ -1,8 +1,8 @@
 //! The SVG elements of both figures.
 
 use crate::ui::components::view_text_lines;
-use crate::view::figure::{Align, Label};
-use crate::view::stage::geometry::{Point, Rect, format_coord};
+use quorum_view::figure::{Align, Label};
+use quorum_view::stage::geometry::{Point, Rect, format_coord};
 use yew::prelude::*;
 
 /// Renders a figure of `size`, drawn at `scale`.

@@ -2,16 +2,16 @@
 
 use super::Message;
 use super::shapes::{path_to, view_centred, view_label, view_optional_label, view_rect, view_svg};
-use crate::raft::NodeId;
 use crate::ui::components::{on_activation_key, on_click, role_attribute, term_style};
 use crate::ui::player::{CardPlacement, Navigation, Permission, Player, dispatcher};
-use crate::view::MemberView;
-use crate::view::commands::CommandTarget;
-use crate::view::stage::geometry::{Point, Rect, format_coord};
-use crate::view::states::{
+use quorum_raft::NodeId;
+use quorum_view::MemberView;
+use quorum_view::commands::CommandTarget;
+use quorum_view::stage::geometry::{Point, Rect, format_coord};
+use quorum_view::states::{
     Arrow, Chip, RoleBox, Segment, SegmentKind, StatesView, Tail, TermsTimeline, Viewport,
 };
-use crate::words::tr;
+use quorum_words::tr;
 use web_sys::Element;
 use yew::prelude::*;
 

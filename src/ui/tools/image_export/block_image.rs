@@ -3,16 +3,16 @@
 use super::gif::{AnimationInputs, GifDrawer};
 use super::handout::{HandoutDrawer, HandoutResult};
 use super::{Drawings, ImageView};
-use crate::script::BlockView;
 use crate::ui::browser::{png_bytes, with_fonts, yield_to_browser};
 use crate::ui::player::{Player, script_slice};
 use crate::ui::router::ScenarioSource;
 use crate::ui::scheduler::Shared;
-use crate::view::image_export::animation::{CaptionedScript, Clip, MAX_DURATION_MS};
-use crate::view::image_export::animation_alt_text;
-use crate::view::notes::{DrawnImage, ImageFormat};
-use crate::view::scenarios::{CaptionedRun, ScriptLoader};
-use crate::words::tr;
+use quorum_script::BlockView;
+use quorum_sharing::image_export::animation::{CaptionedScript, Clip, MAX_DURATION_MS};
+use quorum_sharing::image_export::animation_alt_text;
+use quorum_sharing::notes::{DrawnImage, ImageFormat};
+use quorum_view::scenarios::{CaptionedRun, ScriptLoader};
+use quorum_words::tr;
 use std::marker::PhantomData;
 use yew::prelude::*;
 

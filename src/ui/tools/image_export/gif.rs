@@ -4,12 +4,12 @@
 //! these steps.
 
 use super::{Drawings, FRAME_SIZE_PX, FrameOptions, ImageView, capture_drawings, view_themed};
-use crate::timeline::Position;
 use crate::ui::browser::{rasterize, with_fonts, yield_to_browser};
 use crate::ui::player::Player;
 use crate::ui::scheduler::Shared;
-use crate::view::image_export::animation::{AnimationFrame, Caption, Clip, MessageMotion};
-use crate::view::image_export::{GifWriter, scaled_image_svg};
+use quorum_sharing::image_export::animation::{AnimationFrame, Caption, Clip, MessageMotion};
+use quorum_sharing::image_export::{GifWriter, scaled_image_svg};
+use quorum_timeline::Position;
 use std::marker::PhantomData;
 use std::rc::Rc;
 use web_sys::HtmlCanvasElement;

@@ -17,21 +17,21 @@ pub use block_image::view_block_drawer;
 pub use panel::{PanelInputs, view};
 pub use still::StillSource;
 
-use crate::script::BlockView;
-use crate::timeline::{Position, Session};
 use crate::ui::browser::{capture_svgs, unix_time_us};
 use crate::ui::player::{Chunk, Effect, Player, Tool, dispatcher};
 use crate::ui::router::ScenarioSource;
 use crate::ui::scheduler::Shared;
-use crate::view::image_export::animation::{
+use handout::{HandoutDrawer, HandoutResult};
+use quorum_script::BlockView;
+use quorum_sharing::image_export::animation::{
     Caption, CaptionedScript, Clip, MessageMotion, RangeHandle,
 };
-use crate::view::image_export::{SvgFragment, TimeRange};
-use crate::view::narrator::EntryNaming;
-use crate::view::scenarios::{Handout, HandoutPanel};
-use crate::view::sequence::TimeWindow;
-use crate::words::tr;
-use handout::{HandoutDrawer, HandoutResult};
+use quorum_sharing::image_export::{SvgFragment, TimeRange};
+use quorum_timeline::{Position, Session};
+use quorum_view::narrator::EntryNaming;
+use quorum_view::scenarios::{Handout, HandoutPanel};
+use quorum_view::sequence::TimeWindow;
+use quorum_words::tr;
 use storyboard::Storyboard;
 use yew::prelude::*;
 
@@ -50,7 +50,6 @@ const SLICE_US: i64 = 30_000;
 const SLICE_EVENTS: u32 = 2_000;
 
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Default)]
-#[non_exhaustive]
 pub enum ImageKind {
     Animation,
     #[default]
@@ -59,7 +58,6 @@ pub enum ImageKind {
 }
 
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-#[non_exhaustive]
 pub enum ImageView {
     One(BlockView),
     /// The view of each step of a scenario, which is offered for an animation.
@@ -82,7 +80,6 @@ impl ImageView {
 }
 
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Default)]
-#[non_exhaustive]
 pub enum StillFormat {
     #[default]
     Png,
@@ -90,7 +87,6 @@ pub enum StillFormat {
 }
 
 #[derive(Clone, PartialEq, Debug)]
-#[non_exhaustive]
 pub enum Message {
     SetKind(ImageKind),
     SetView(ImageView),
@@ -121,7 +117,6 @@ pub enum Message {
 
 /// The properties of a frame, apart from the moment that it shows.
 #[derive(Clone, Copy, PartialEq)]
-#[non_exhaustive]
 pub struct FrameOptions<'a> {
     pub view: BlockView,
     pub motion: MessageMotion,
@@ -233,7 +228,6 @@ struct OpenRun {
 }
 
 #[derive(Default)]
-#[non_exhaustive]
 pub struct State {
     run: Option<OpenRun>,
     kind: ImageKind,

@@ -7,21 +7,21 @@ use super::still::{StillImage, StillSource};
 use super::{
     Drawings, FIGURE_IMAGE_SIZE, ImageKind, ImageView, LAYOUT_SIZE, Message, OpenRun, State, range,
 };
-use crate::script::BlockView;
 use crate::ui::browser::is_localhost_or_file;
 use crate::ui::components::{AutoCopyField, button, copy_status_text, on_click, segment_button};
 use crate::ui::layout;
 use crate::ui::player::{ViewId, dispatcher};
-use crate::view::embed::markdown_image;
-use crate::view::image_export::animation::{MAX_DURATION_MS, RangeHandle};
-use crate::view::image_export::{
+use quorum_script::BlockView;
+use quorum_sharing::embed::markdown_image;
+use quorum_sharing::image_export::animation::{MAX_DURATION_MS, RangeHandle};
+use quorum_sharing::image_export::{
     animation_alt_text, join_captions, quorum_alt_text, sequence_alt_text, states_alt_text,
     still_alt_text,
 };
-use crate::view::names::format_seconds;
-use crate::view::notes::file_stem;
-use crate::view::sequence::{DiagramOptions, fitted_window};
-use crate::words::tr;
+use quorum_sharing::notes::file_stem;
+use quorum_view::names::format_seconds;
+use quorum_view::sequence::{DiagramOptions, fitted_window};
+use quorum_words::tr;
 use yew::prelude::*;
 
 /// The parts of the tab that depend on the screen.

@@ -3,10 +3,10 @@
 use super::Message;
 use crate::ui::components::on_input;
 use crate::ui::player::dispatcher;
-use crate::view::image_export::TimeRange;
-use crate::view::image_export::animation::{Clip, RangeHandle};
-use crate::view::stage::geometry::format_coord;
-use crate::words::tr;
+use quorum_sharing::image_export::TimeRange;
+use quorum_sharing::image_export::animation::{Clip, RangeHandle};
+use quorum_view::stage::geometry::format_coord;
+use quorum_words::tr;
 use yew::prelude::*;
 
 /// The number of positions that a handle can take per percent of the track.

@@ -3,18 +3,17 @@
 use super::{
     EXCLUDED_SELECTOR, FRAME_SIZE_PX, Message, StillFormat, capture_drawings, view_themed,
 };
-use crate::sim::SimTime;
 use crate::ui::browser::{capture_svgs, download_image, svg_data_url, with_fonts};
 use crate::ui::player::dispatcher;
-use crate::view::image_export::{
+use quorum_sharing::image_export::{
     DrawnHandout, StoryboardPanel, SvgFragment, scaled_image_svg, single_image_svg, storyboard_svg,
 };
-use crate::words::tr;
+use quorum_sim::SimTime;
+use quorum_words::tr;
 use std::rc::Rc;
 use yew::prelude::*;
 
 #[derive(Clone, PartialEq)]
-#[non_exhaustive]
 pub enum StillSource {
     /// A drawing that is cropped to its content.
     Drawing(Html),

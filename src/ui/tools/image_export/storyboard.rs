@@ -1,11 +1,11 @@
 //! The four panels of a storyboard of a run that is no scenario, with captions that the user can edit.
 
 use super::{Drawings, Message, State};
-use crate::sim::SimTime;
 use crate::ui::components::on_input;
 use crate::ui::player::Player;
-use crate::view::image_export::{TimeRange, caption, storyboard_times};
-use crate::words::tr;
+use quorum_sharing::image_export::{TimeRange, caption, storyboard_times};
+use quorum_sim::SimTime;
+use quorum_words::tr;
 use yew::prelude::*;
 
 /// The width and height of each panel. `styles/print.css` scales it down.

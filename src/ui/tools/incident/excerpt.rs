@@ -1,6 +1,6 @@
 //! A scrollable excerpt of an etcd log file, around a line that the log analysis cites as evidence.
 
-use crate::incident::{Incident, LineRef, Reader};
+use quorum_incident::{Incident, LineRef, Reader};
 
 /// The number of log lines that an excerpt shows at once.
 const MAX_LINES: u32 = 40;

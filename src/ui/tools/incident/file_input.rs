@@ -4,7 +4,7 @@ use super::{Message, State};
 use crate::ui::browser::{AbortHandle, stream_files, take_selected_files};
 use crate::ui::components::{button, on_input};
 use crate::ui::player::dispatcher;
-use crate::words::tr;
+use quorum_words::tr;
 use web_sys::File;
 use yew::prelude::*;
 

@@ -1,7 +1,7 @@
 //! The messages of the incident (etcd log analysis) tool.
 
-use crate::incident::LineRef;
 use crate::ui::browser::{AbortHandle, FileEvent};
+use quorum_incident::LineRef;
 
 #[derive(Clone, PartialEq, Debug)]
 pub enum Message {

@@ -14,15 +14,15 @@ pub use file_input::{is_log_or_incident_file, read_files};
 pub use message::Message;
 pub use view::view;
 
-use crate::incident::{Incident, IncidentMember, ReadError, Reader, mask, stamp, ticket};
-use crate::incident::{MAX_FILES, MAX_LINK_CHARS, MAX_TOTAL_BYTES};
 use crate::ui::browser::{AbortHandle, FileEvent, base_url, unix_time_us};
 use crate::ui::player::{Chunk, Effect, Player, Tool};
 use crate::ui::router::{Location, RouteId};
 use crate::ui::scheduler::Shared;
-use crate::view::incident::{IncidentScene, IncidentViewModel, replay};
-use crate::words::tr;
 use excerpt::LogExcerpt;
+use quorum_incident::{Incident, IncidentMember, ReadError, Reader, mask, stamp, ticket};
+use quorum_incident::{MAX_FILES, MAX_LINK_CHARS, MAX_TOTAL_BYTES};
+use quorum_incident_view::{IncidentScene, IncidentViewModel, replay};
+use quorum_words::tr;
 use std::mem;
 
 /// The client's write rate when an incident is replayed in the simulator, if the logs don't show the real rate.

@@ -39,7 +39,7 @@ fn add_logs(state: &mut State, files: &[(&str, Vec<u8>)]) {
 
 /// Returns the headline of the first finding.
 fn first_finding(state: &State) -> String {
-    let findings = crate::incident::sentences::describe_findings(&state.view_model.incident);
+    let findings = quorum_incident::sentences::describe_findings(&state.view_model.incident);
     findings[0].what.clone()
 }
 
@@ -136,7 +136,7 @@ fn incident_is_replayed_in_simulated_cluster() {
         panic!("{:?}", state.error);
     };
     let mut markers = session.summary().markers().iter();
-    let crash = markers.find(|mark| matches!(mark.what, crate::timeline::MarkerKind::Crashed(_)));
+    let crash = markers.find(|mark| matches!(mark.what, quorum_timeline::MarkerKind::Crashed(_)));
     let wait = crash.unwrap().at.time.since(session.now());
     assert_eq!(wait, 2_000_000, "the replay starts 2 s before the crash");
     assert!(session.branch_operations().len() > 20, "a client writes");

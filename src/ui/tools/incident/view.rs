@@ -3,14 +3,14 @@
 use super::excerpt::LogExcerpt;
 use super::file_input::{view_add_button, view_form, view_progress};
 use super::{Message, State};
-use crate::base::SharedSort;
-use crate::incident::sentences::{self, FindingGroup, WarningText};
-use crate::incident::{LineRef, stamp, summarize_line};
 use crate::ui::components::{AutoCopyField, button, copy_status_text, on_click, on_input};
 use crate::ui::player::dispatcher;
 use crate::ui::scheduler::{Memo, Shared, memo};
-use crate::view::incident::IncidentViewModel;
-use crate::words::tr;
+use quorum_base::SharedSort;
+use quorum_incident::sentences::{self, FindingGroup, WarningText};
+use quorum_incident::{LineRef, stamp, summarize_line};
+use quorum_incident_view::IncidentViewModel;
+use quorum_words::tr;
 use web_sys::HtmlInputElement;
 use yew::prelude::*;
 

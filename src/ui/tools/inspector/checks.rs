@@ -1,14 +1,15 @@
 //! The inspector's checks tab: the result of each safety property check, and the Raft rules disabled in this run.
 
-use crate::cluster::Property;
-use crate::timeline::Position;
 use crate::ui::components::on_click;
 use crate::ui::player::{Navigation, Player, ViewId};
-use crate::view::inspector::checks::{
+use quorum_cluster::Property;
+use quorum_timeline::Position;
+use quorum_view::inspector::checks::{
     CheckRow, CheckStatus, ChecksView, DisabledRule, EvidenceView,
 };
-use crate::view::{names, recovery::discarded_writes};
-use crate::words::{key, tr};
+use quorum_view::names;
+use quorum_view::recovery::discarded_writes;
+use quorum_words::{key, tr};
 use yew::prelude::*;
 
 pub fn view(view: &ChecksView, player: &Player) -> Html {

@@ -2,13 +2,13 @@
 //! Kubernetes demo, the page shows only the node's Pods.
 
 use super::fault_form::view_form;
-use crate::cluster::{Address, ClientId};
 use crate::ui::components::{button, error_alert, name_value_row, target_name, view_action_bar};
 use crate::ui::player::{Navigation, Player, ViewId};
-use crate::view::commands::CommandTarget;
-use crate::view::kubernetes::describe_worker;
-use crate::view::{ClientView, Names, OutcomeView, client_name};
-use crate::words::tr;
+use quorum_cluster::{Address, ClientId};
+use quorum_view::commands::CommandTarget;
+use quorum_view::kubernetes::describe_worker;
+use quorum_view::{ClientView, Names, OutcomeView, client_name};
+use quorum_words::tr;
 use yew::prelude::*;
 
 pub fn view(id: ClientId, player: &Player) -> Html {

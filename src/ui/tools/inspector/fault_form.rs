@@ -5,8 +5,8 @@ use super::Message;
 use crate::ui::components::{button, command_button, labeled_number_input};
 use crate::ui::player::{DURATION_INPUT_SPEC, Player, START_TIME_INPUT_SPEC, Selection, ViewId};
 use crate::ui::scheduler::{Memo, Shared, memo};
-use crate::view::commands::{CommandTarget, CommandView, Section};
-use crate::words::tr;
+use quorum_view::commands::{CommandTarget, CommandView, Section};
+use quorum_words::tr;
 use yew::prelude::*;
 
 /// Renders the fault form for the current selection. The form starts collapsed unless a client is selected.

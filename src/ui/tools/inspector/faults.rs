@@ -2,8 +2,8 @@
 
 use crate::ui::components::view_spans;
 use crate::ui::player::SharedFrame;
-use crate::view::names;
-use crate::words::{key, tr, tr_with};
+use quorum_view::names;
+use quorum_words::{key, tr, tr_with};
 use yew::prelude::*;
 
 /// Renders the list of temporary and scheduled faults, or nothing if there are none.

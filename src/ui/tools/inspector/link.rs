@@ -1,11 +1,11 @@
 //! The inspector page for a network link: its state in each direction, and the faults that can be injected.
 
 use super::fault_form::view_form;
-use crate::cluster::Address;
 use crate::ui::components::{error_alert, target_name, view_action_bar};
 use crate::ui::player::{Player, ViewId};
-use crate::view::commands::CommandTarget;
-use crate::words::tr;
+use quorum_cluster::Address;
+use quorum_view::commands::CommandTarget;
+use quorum_words::tr;
 use yew::prelude::*;
 
 pub fn view(from: Address, to: Address, player: &Player) -> Html {

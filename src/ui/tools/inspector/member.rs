@@ -8,11 +8,12 @@ use crate::ui::components::{
     view_action_bar,
 };
 use crate::ui::player::{Navigation, Player, ViewId};
-use crate::view::inspector::member::{
+use quorum_view::inspector::member::{
     DiskView, disk_view, log_range_text, lost_writes_text, stopped_log_text, synced_index_text,
 };
-use crate::view::{MemberView, Names, RoleView, cluster_export, names};
-use crate::words::{key, tr};
+use quorum_view::{MemberView, Names, RoleView, names};
+use quorum_words::{key, tr};
+use quorum_workbench::cluster_export;
 use yew::prelude::*;
 
 #[derive(Default)]

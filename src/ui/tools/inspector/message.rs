@@ -1,15 +1,16 @@
 //! The inspector page for a network message: its fields, named as in the Raft paper, and its delivery status.
 
 use super::fault_form::view_form;
-use crate::cluster::LossReason;
 use crate::ui::components::{
     button, error_alert, term_style, view_action_bar, view_receiver_checks,
 };
 use crate::ui::player::{Navigation, Player, ViewId};
-use crate::view::inspector::receiver_checks::ReceiverChecks;
-use crate::view::inspector::why::Topic;
-use crate::view::{MessageState, names::format_seconds};
-use crate::words::{key, tr, tr_with};
+use quorum_cluster::LossReason;
+use quorum_view::MessageState;
+use quorum_view::inspector::receiver_checks::ReceiverChecks;
+use quorum_view::inspector::why::Topic;
+use quorum_view::names::format_seconds;
+use quorum_words::{key, tr, tr_with};
 use yew::prelude::*;
 
 pub fn view(player: &Player) -> Html {

@@ -25,16 +25,16 @@ mod tests;
 pub mod topology;
 pub mod why;
 
-use crate::cluster::ClientId;
-use crate::raft::NodeId;
 use crate::ui::components::{sheet_header, target_name};
 use crate::ui::player::{
     Effect, Navigation, Player, RefreshFrequency, Tool, ViewId, impl_dispatch,
 };
-use crate::view::cluster_export;
-use crate::view::commands::{self, Command, CommandTarget, Parameter};
-use crate::view::inspector::checks::{ChecksView, checks_view};
-use crate::words::tr;
+use quorum_cluster::ClientId;
+use quorum_raft::NodeId;
+use quorum_view::commands::{self, Command, CommandTarget, Parameter};
+use quorum_view::inspector::checks::{ChecksView, checks_view};
+use quorum_words::tr;
+use quorum_workbench::cluster_export;
 use tabs::Tabs;
 use yew::prelude::*;
 
@@ -165,7 +165,7 @@ impl Tool for State {
 impl State {
     /// Returns the playhead position that the *Why?* or checks tab was last computed for, or `None` for other tabs.
     #[cfg(test)]
-    pub fn computed_at(&self, page: ViewId) -> Option<crate::timeline::Position> {
+    pub fn computed_at(&self, page: ViewId) -> Option<quorum_timeline::Position> {
         match page {
             ViewId::Why => Some(self.why.current_position),
             ViewId::Checks => self.checks.as_ref().map(|view| view.now),

@@ -4,11 +4,11 @@
 use super::fault_form::view_form;
 use super::faults::view_faults;
 use super::{Message, topology};
-use crate::cluster::Address;
 use crate::ui::components::{button, error_alert, member_select, target_name, view_action_bar};
 use crate::ui::player::{Navigation, Player, ViewId};
-use crate::view::commands::CommandTarget;
-use crate::words::{key, tr};
+use quorum_cluster::Address;
+use quorum_view::commands::CommandTarget;
+use quorum_words::{key, tr};
 use yew::prelude::*;
 
 const MAX_LISTED_LINKS: usize = 40;

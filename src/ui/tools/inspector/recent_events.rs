@@ -3,8 +3,8 @@
 use crate::ui::components::{autoscroll_list, view_spans};
 use crate::ui::player::Player;
 use crate::ui::scheduler::{Memo, Shared, memo};
-use crate::view::{Names, RecentEvent, names};
-use crate::words::tr;
+use quorum_view::{Names, RecentEvent, names};
+use quorum_words::tr;
 use yew::prelude::*;
 
 /// The number of events rendered during playback, when the user is unlikely to scroll back.

@@ -4,7 +4,7 @@ use super::Message;
 use crate::ui::browser::SizeObserver;
 use crate::ui::components::tab_button;
 use crate::ui::player::{PageArea, ViewId, dispatcher};
-use crate::words::tr;
+use quorum_words::tr;
 use yew::prelude::*;
 
 #[derive(Properties, PartialEq)]

@@ -1,10 +1,10 @@
 //! Fixtures shared by the inspector's tests.
 
-use crate::cluster::{Action, ClientId, WorldOptions};
-use crate::kv::Request;
-use crate::timeline::Session;
 use crate::ui::player::Player;
-use crate::view::commands::CommandTarget;
+use quorum_cluster::{Action, ClientId, WorldOptions};
+use quorum_kv::Request;
+use quorum_timeline::Session;
+use quorum_view::commands::CommandTarget;
 
 /// Returns a paused player with three members, the leader selected, and `keys` keys named `key0000`, `key0001`, …
 pub fn player_with_keys(keys: usize) -> Player {

@@ -2,10 +2,10 @@
 
 use super::test_support::{advance, player_with_keys};
 use super::*;
-use crate::cluster::{OperationId, WorldOptions};
-use crate::raft::Index;
-use crate::timeline::Session;
 use crate::ui::player::PlayerMessage;
+use quorum_cluster::{OperationId, WorldOptions};
+use quorum_raft::Index;
+use quorum_timeline::Session;
 
 /// Sends a message and refreshes the inspector with `page` open, as the app does.
 fn send(state: &mut State, message: Message, page: ViewId, player: &mut Player) {

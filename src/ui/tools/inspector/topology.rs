@@ -1,15 +1,15 @@
 //! The topology section of the inspector's network page: isolating a region or zone, and request latency by region.
 
-use crate::cluster::Action;
 use crate::ui::components::{button, on_click};
 use crate::ui::player::{Player, ViewId};
-use crate::view::Names;
-use crate::view::topology::{
+use quorum_cluster::Action;
+use quorum_view::Names;
+use quorum_words::{key, tr, tr_with};
+use quorum_workbench::topology::{
     ClientLatencies, FailureDomain, LatencyRange, LatencyTable, Region, WritePhase, Zone,
     are_region_delays_reset, estimate_latencies, failure_domains, last_write_latency_us,
     restore_delay_actions, write_from_region_actions,
 };
-use crate::words::{key, tr, tr_with};
 use yew::prelude::*;
 
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
@@ -235,9 +235,9 @@ fn format_latency_range(range: LatencyRange) -> String {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::cluster::WorldOptions;
-    use crate::timeline::Session;
-    use crate::view::topology::{Arrangement, Placement};
+    use quorum_cluster::WorldOptions;
+    use quorum_timeline::Session;
+    use quorum_workbench::topology::{Arrangement, Placement};
 
     /// Returns a paused player with five members in three zones and an elected leader.
     fn three_zone_player() -> Player {

@@ -1,15 +1,15 @@
 //! The controls of the single-member view: member picker, status line and time slider.
 
 use super::{Message, State};
-use crate::base::CollectByInsert;
-use crate::raft::NodeId;
-use crate::sim::SimTime;
-use crate::timeline::{MemberStatus, StatusInterval};
 use crate::ui::components::{on_input, selected_index, term_style};
 use crate::ui::player::{Navigation, Player, dispatcher};
 use crate::ui::scheduler::{MotionKind, view_animated};
-use crate::view::commands::CommandTarget;
-use crate::words::tr;
+use quorum_base::CollectByInsert;
+use quorum_raft::NodeId;
+use quorum_sim::SimTime;
+use quorum_timeline::{MemberStatus, StatusInterval};
+use quorum_view::commands::CommandTarget;
+use quorum_words::tr;
 use std::collections::BTreeMap;
 use yew::prelude::*;
 

@@ -1,12 +1,12 @@
 //! The cluster diagram as one member knows it, with the last message that it received in the center.
 
 use super::{CROWDED_MEMBER_COUNT, State};
-use crate::cluster::Address;
 use crate::ui::components::{election_timer_arc, leader_crown, role_attribute, term_style};
-use crate::view::knowledge::{Knowledge, Peer, TermColorText};
-use crate::view::stage::geometry::{Point, ring_angle};
-use crate::view::{RoleView, names};
-use crate::words::tr;
+use quorum_cluster::Address;
+use quorum_view::knowledge::{Knowledge, Peer, TermColorText};
+use quorum_view::stage::geometry::{Point, ring_angle};
+use quorum_view::{RoleView, names};
+use quorum_words::tr;
 use yew::prelude::*;
 
 /// The radius of the circle that represents a member. Each member is a separate SVG with a 100 × 100 view box.

@@ -10,12 +10,12 @@ pub use controls::{view_member_picker, view_status_line, view_time_slider};
 pub use diagram::view_diagram;
 pub use state_table::view_own_state;
 
-use crate::cluster::TraceEvent;
-use crate::raft::NodeId;
-use crate::sim::SimTime;
-use crate::timeline::BranchId;
 use crate::ui::player::{Chunk, Player, Tool};
-use crate::view::knowledge::{
+use quorum_cluster::TraceEvent;
+use quorum_raft::NodeId;
+use quorum_sim::SimTime;
+use quorum_timeline::BranchId;
+use quorum_view::knowledge::{
     InboxHistory, Knowledge, knowledge, seek_member_event, vote_timeline_position,
 };
 

@@ -2,14 +2,14 @@
 
 use super::diagram::view_term_colored_sentence;
 use super::{CROWDED_MEMBER_COUNT, Message, State};
-use crate::raft::Index;
 use crate::ui::components::{
     button, cell_aria_label, cell_state_attribute, cell_text, term_style, view_cell_content,
 };
-use crate::view::LogCell;
-use crate::view::knowledge::{Knowledge, Peer};
-use crate::view::replication::Abbreviations;
-use crate::words::tr;
+use quorum_raft::Index;
+use quorum_view::LogCell;
+use quorum_view::knowledge::{Knowledge, Peer};
+use quorum_view::replication::Abbreviations;
+use quorum_words::tr;
 use yew::prelude::*;
 
 /// Renders the table of one member's state. `can_seek` is whether the user is allowed to move the playhead.

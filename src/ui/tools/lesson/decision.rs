@@ -2,14 +2,14 @@
 //! the cluster afterwards, the outcome, and the summary of Raft rules at the end of the lesson.
 
 use super::{OpenLesson, State};
-use crate::lessons::{Guide, Moral, PlayedDecision, StepPhase, StyledSpan};
-use crate::timeline::MarkerKind;
 use crate::ui::components::button;
 use crate::ui::player::{Navigation, Player};
-use crate::view::inspector::why::Topic;
-use crate::view::lesson::{ClientExchange, Passage};
-use crate::view::rules;
-use crate::words::tr;
+use quorum_lesson_view::{ClientExchange, Passage};
+use quorum_lessons::{Guide, Moral, PlayedDecision, StepPhase, StyledSpan};
+use quorum_timeline::MarkerKind;
+use quorum_view::inspector::why::Topic;
+use quorum_view::rules;
+use quorum_words::tr;
 use yew::prelude::*;
 
 impl State {

@@ -2,11 +2,11 @@
 
 use super::State;
 use super::editor::{DRAFT_NAME, EXAMPLE_LESSON};
-use crate::lessons::{lint_edition_fallback, script_to_lesson_markdown};
 use crate::ui::components::focus_after_draft_message;
 use crate::ui::player::{Effect, Navigation, Player, ViewId};
 use crate::ui::storage::{DraftMessage, LESSON_EDITOR};
-use crate::words::language;
+use quorum_lessons::{lint_edition_fallback, script_to_lesson_markdown};
+use quorum_words::language;
 
 impl State {
     pub(super) fn draft_text(&self) -> &str {

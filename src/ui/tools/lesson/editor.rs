@@ -1,13 +1,13 @@
 //! The editor for the user's draft lesson. After each edit, the lesson is replayed up to the step that was open.
 
 use super::{Message, State};
-use crate::lessons::{MAX_LESSON_BYTES, check_with_source};
 use crate::ui::browser::read_text_file;
 use crate::ui::components::{
     button, file_button, on_input, source_editor, view_draft_bar, view_storage_warning,
 };
 use crate::ui::player::dispatcher;
-use crate::words::{Language, tr};
+use quorum_lessons::{MAX_LESSON_BYTES, check_with_source};
+use quorum_words::{Language, tr};
 use web_sys::File;
 use yew::prelude::*;
 

@@ -2,11 +2,11 @@
 
 use super::next_button::{NextButton, view_arrow};
 use super::{Message, State};
-use crate::lessons::{ForwardLabel, Guide, StepPhase};
 use crate::ui::browser::base_url;
 use crate::ui::components::{button, on_click};
-use crate::view::lesson::LessonPage;
-use crate::words::tr;
+use quorum_lesson_view::LessonPage;
+use quorum_lessons::{ForwardLabel, Guide, StepPhase};
+use quorum_words::tr;
 use yew::prelude::*;
 
 /// Renders a notice with a *Back to the lesson* button while the student is exploring outside the lesson's script.

@@ -1,8 +1,8 @@
 //! Renders glossary terms in a lesson: tooltips in the text, and the list of key terms.
 
 use crate::ui::components::inline_glossary_term;
-use crate::words::glossary::{Term, find_mentions, lookup};
-use crate::words::tr;
+use quorum_words::glossary::{Term, find_mentions, lookup};
+use quorum_words::tr;
 use yew::prelude::*;
 
 /// Renders text with a tooltip on each glossary term that is not in `seen` yet, and adds those terms to `seen`.

@@ -1,7 +1,7 @@
 //! Implements the `act` command, with which a page that embeds the app runs one script statement in the simulation.
 
-use crate::script::run_immediately;
 use crate::ui::player::Player;
+use quorum_script::run_immediately;
 
 /// Executes one statement of a `.quorum` script in the current simulation run.
 ///

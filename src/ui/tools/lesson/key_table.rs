@@ -1,13 +1,13 @@
 //! The table in a lesson that shows every member's keys, values and revision side by side, and any backup files.
 
 use super::State;
-use crate::lessons::UiPart;
-use crate::raft::Term;
 use crate::ui::components::term_style;
 use crate::ui::player::Player;
-use crate::view::lesson;
-use crate::view::replication::display_width;
-use crate::words::tr;
+use quorum_lesson_view as lesson;
+use quorum_lessons::UiPart;
+use quorum_raft::Term;
+use quorum_view::replication::display_width;
+use quorum_words::tr;
 use yew::prelude::*;
 
 pub fn view_key_table(state: &State, player: &Player) -> Html {

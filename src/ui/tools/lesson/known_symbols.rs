@@ -1,9 +1,9 @@
 //! Tracks which symbols of the cluster diagram the student knows, so that a lesson explains each when it first appears.
 
-use crate::lessons::UiPart;
-use crate::raft::Role;
-use crate::timeline::Session;
 use crate::ui::components::LegendSymbol;
+use quorum_lessons::UiPart;
+use quorum_raft::Role;
+use quorum_timeline::Session;
 
 /// The maximum number of legend symbols that one lesson step introduces.
 const MAX_NEW_PER_STEP: usize = 2;
@@ -96,7 +96,7 @@ fn is_visible(symbol: LegendSymbol, session: &Session, parts: &[UiPart]) -> bool
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::cluster::WorldOptions;
+    use quorum_cluster::WorldOptions;
 
     #[test]
     fn each_symbol_is_introduced_once_and_at_most_two_per_step() {

@@ -3,18 +3,19 @@
 use super::editor::DRAFT_NAME;
 use super::saved_work::{Arrival, load_work};
 use super::{Message, OpenLesson, State};
-use crate::base::pasted;
-use crate::lessons::{
-    Guide, Homework, Lesson, SharedLesson, UiPart, play_with_edition_fallback, step_epilogues,
-};
-use crate::script::Failure;
-use crate::timeline::Saved;
 use crate::ui::player::{Effect, Navigation, Player, ViewId};
 use crate::ui::storage::{LESSON_EDITOR, LessonOrigin, StoredRun};
-use crate::view::Wording;
-use crate::view::lesson::{self as view, QuizScore, Vocabulary, source_urls};
-use crate::view::submissions::Assignment;
-use crate::words::{language, tr};
+use quorum_base::pasted;
+use quorum_homework_view::Assignment;
+use quorum_lesson_view as view;
+use quorum_lesson_view::{QuizScore, Vocabulary, source_urls};
+use quorum_lessons::{
+    Guide, Homework, Lesson, SharedLesson, UiPart, play_with_edition_fallback, step_epilogues,
+};
+use quorum_script::Failure;
+use quorum_timeline::Saved;
+use quorum_view::Wording;
+use quorum_words::{language, tr};
 use std::collections::BTreeSet;
 
 /// The place at which a lesson opens, if that isn't only a matter of the saved progress.

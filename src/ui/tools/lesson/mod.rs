@@ -51,22 +51,23 @@ pub use submission::FormMessage;
 pub use text_pane::{view_task_instruction, view_text_pane};
 pub use timeline::{view_question_prompt, view_stopped_notice, view_timeline};
 
-use crate::cluster::Action;
-use crate::kv::{Request, Revision};
-use crate::lessons::{ForwardLabel, Guide, Homework, StepPhase, Text, UiPart};
-use crate::timeline::{Position, RecordedAction};
 use crate::ui::browser::ListedLesson;
 use crate::ui::player::{Chunk, Highlights, Player, RefreshFrequency, Tool};
 use crate::ui::scheduler::Shared;
 use crate::ui::storage::{Draft, DraftMessage};
-use crate::view::lesson::{
-    self as view, LeaderChange, LessonPage, LessonTimeline, LessonWork, QuizScore, RuleImpact,
-    StudentRun, TaskNeeds, Vocabulary,
-};
-use crate::view::submissions::Assignment;
-use crate::words::glossary::Term;
 use pacing::Pacer;
 use puzzle::PuzzleStatus;
+use quorum_cluster::Action;
+use quorum_homework_view::Assignment;
+use quorum_kv::{Request, Revision};
+use quorum_lesson_view as view;
+use quorum_lesson_view::{
+    LeaderChange, LessonPage, LessonTimeline, LessonWork, QuizScore, RuleImpact, StudentRun,
+    TaskNeeds, Vocabulary,
+};
+use quorum_lessons::{ForwardLabel, Guide, Homework, StepPhase, Text, UiPart};
+use quorum_timeline::{Position, RecordedAction};
+use quorum_words::glossary::Term;
 use rewind::LeftRun;
 use saved_work::Arrival;
 use std::collections::{BTreeMap, BTreeSet};

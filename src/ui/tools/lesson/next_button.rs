@@ -2,13 +2,13 @@
 //! button scrolls to them. If the cluster diagram is laid out above the text, it shrinks so that the question fits.
 
 use super::{Message, feedback};
-use crate::lessons::StepPhase;
 use crate::ui::browser::{
     InViewObserver, SizeObserver, query_selector, reveal_in_container, scroll_range_into_view,
     window_size,
 };
 use crate::ui::player::dispatcher;
-use crate::words::tr;
+use quorum_lessons::StepPhase;
+use quorum_words::tr;
 use std::cell::Cell;
 use yew::prelude::*;
 

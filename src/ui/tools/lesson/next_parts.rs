@@ -1,10 +1,10 @@
 //! The choice of the next part of the course, at the end of the first.
 
 use super::{Message, State};
-use crate::lessons::StepPhase;
 use crate::ui::browser::ListedLesson;
 use crate::ui::components::on_click;
-use crate::words::tr;
+use quorum_lessons::StepPhase;
+use quorum_words::tr;
 use yew::prelude::*;
 
 impl State {

@@ -1,9 +1,9 @@
 //! Lesson pacing: playback speed, pauses after key events, and the timing of hints.
 
-use crate::cluster::Action;
-use crate::lessons::{Guide, Highlight, StepPhase, UiPart};
-use crate::timeline::{Position, Session};
 use crate::ui::player::{Highlights, PlaybackHold, Player, Speed};
+use quorum_cluster::Action;
+use quorum_lessons::{Guide, Highlight, StepPhase, UiPart};
+use quorum_timeline::{Position, Session};
 use std::mem::discriminant;
 
 /// A lesson's normal playback speed. Like all speeds in this module, it is a [`Speed`] level; higher is faster.

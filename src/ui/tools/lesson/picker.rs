@@ -5,7 +5,7 @@ use super::{Message, State};
 use crate::ui::browser::ListedLesson;
 use crate::ui::components::selected_index;
 use crate::ui::player::dispatcher;
-use crate::words::tr;
+use quorum_words::tr;
 use yew::prelude::*;
 
 /// Renders the lesson dropdown with the open lesson selected, or nothing if the lesson is not part of a course.

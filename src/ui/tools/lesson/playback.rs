@@ -2,15 +2,16 @@
 
 use super::quiz_result::score_text;
 use super::{CERTAINTY_UI_PARTS, OpenLesson, State, client_requests, decision, rich_text};
-use crate::kv::Request;
-use crate::lessons::{Guide, GuideEvent, StepPhase};
-use crate::timeline::{RecordedAction, Session};
 use crate::ui::components::close_glossary_tooltip;
 use crate::ui::player::{Effect, Navigation, PlaybackHold, Player, ViewId};
-use crate::view::lesson::{self as view, StudentRun};
-use crate::view::playground;
-use crate::view::replication::ShownKey;
-use crate::words::tr;
+use quorum_kv::Request;
+use quorum_lesson_view as view;
+use quorum_lesson_view::StudentRun;
+use quorum_lessons::{Guide, GuideEvent, StepPhase};
+use quorum_timeline::{RecordedAction, Session};
+use quorum_view::playground;
+use quorum_view::replication::ShownKey;
+use quorum_words::tr;
 use std::rc::Rc;
 
 impl State {

@@ -4,13 +4,14 @@ use super::State;
 use super::glossary_terms::view_key_terms;
 use super::rich_text::{view_spans, view_text, view_unhighlighted, view_unlinked_span};
 use super::text_pane::view_new_cluster_note;
-use crate::cluster::TraceEvent;
-use crate::lessons::{Guide, UiPart, explain_prompts, play_with_edition_fallback};
-use crate::raft::NodeId;
 use crate::ui::player::{Highlights, Player};
 use crate::ui::scheduler::Shared;
-use crate::view::lesson::{self as view, LessonPage, Passage};
-use crate::words::tr;
+use quorum_cluster::TraceEvent;
+use quorum_lesson_view as view;
+use quorum_lesson_view::{LessonPage, Passage};
+use quorum_lessons::{Guide, UiPart, explain_prompts, play_with_edition_fallback};
+use quorum_raft::NodeId;
+use quorum_words::tr;
 use yew::prelude::*;
 
 /// A lesson step prepared for printing, in the state in which a student first sees it.

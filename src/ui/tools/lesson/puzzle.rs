@@ -3,12 +3,12 @@
 use super::feedback::Feedback;
 use super::rich_text::{plain_text, view_spans, view_text};
 use super::{Message, OpenLesson, State};
-use crate::lessons::{Guide, HintOutcome, StepPhase, StyledSpan};
-use crate::timeline::Session;
 use crate::ui::components::button;
 use crate::ui::player::Player;
-use crate::view::lesson::{LessonPage, Passage};
-use crate::words::tr;
+use quorum_lesson_view::{LessonPage, Passage};
+use quorum_lessons::{Guide, HintOutcome, StepPhase, StyledSpan};
+use quorum_timeline::Session;
+use quorum_words::tr;
 use yew::prelude::*;
 
 #[derive(Clone, PartialEq, Debug)]

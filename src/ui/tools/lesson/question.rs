@@ -2,10 +2,10 @@
 
 use super::rich_text::{plain_text, view_text, view_unlinked_span};
 use super::{Message, OpenLesson};
-use crate::lessons::{StepPhase, StyledSpan};
 use crate::ui::components::on_click;
-use crate::view::lesson::LessonPage;
-use crate::words::tr;
+use quorum_lesson_view::LessonPage;
+use quorum_lessons::{StepPhase, StyledSpan};
+use quorum_words::tr;
 use yew::prelude::*;
 
 pub(super) fn view_question(page: &LessonPage, open: &OpenLesson, is_graded: bool) -> Html {

@@ -4,8 +4,8 @@ use super::rich_text::plain_text;
 use super::{Message, OpenLesson, State};
 use crate::ui::components::button;
 use crate::ui::router::{Location, Parameter};
-use crate::view::lesson::{AnswerState, MissedQuestion, linked_lesson_name};
-use crate::words::{language, tr};
+use quorum_lesson_view::{AnswerState, MissedQuestion, linked_lesson_name};
+use quorum_words::{language, tr};
 use yew::prelude::*;
 
 /// Returns the score as a sentence, or `None` if the lesson has no quiz question.

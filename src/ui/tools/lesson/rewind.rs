@@ -4,8 +4,8 @@ use super::{Message, State};
 use crate::ui::browser::media_matches;
 use crate::ui::components::button;
 use crate::ui::player::{Effect, PlaybackHold, Player};
-use crate::view::lesson::{Rewind, StudentRun};
-use crate::words::tr;
+use quorum_lesson_view::{Rewind, StudentRun};
+use quorum_words::tr;
 use yew::prelude::*;
 
 /// The wall-clock time between two frames of the animation.

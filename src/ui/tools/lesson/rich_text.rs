@@ -1,14 +1,14 @@
 //! Renders a lesson's formatted text. A phrase can refer to an object in the diagram; clicking it selects the object.
 
 use super::glossary_terms::view_with_tooltips;
-use crate::cluster::Address;
-use crate::lessons::{Block, Highlight, Link, StepPhase, StyledSpan, Text, UiPart};
 use crate::ui::components::{CopyableCommand, on_click};
 use crate::ui::player::Navigation;
 use crate::ui::router::{Location, Parameter};
-use crate::view::commands::CommandTarget;
-use crate::view::lesson::{LessonPage, Passage, linked_lesson_name};
-use crate::words::tr;
+use quorum_cluster::Address;
+use quorum_lesson_view::{LessonPage, Passage, linked_lesson_name};
+use quorum_lessons::{Block, Highlight, Link, StepPhase, StyledSpan, Text, UiPart};
+use quorum_view::commands::CommandTarget;
+use quorum_words::tr;
 use yew::prelude::*;
 
 /// Renders a lesson's paragraphs, lists, tables and code. Links are relative to the lesson whose name or path is

@@ -3,12 +3,12 @@
 use super::editor::DRAFT_NAME;
 use super::submission::SubmissionForm;
 use super::{LessonStart, OpenLesson, State};
-use crate::lessons::{StepPhase, Submission};
-use crate::timeline::Saved;
 use crate::ui::player::{Effect, Player};
 use crate::ui::router::{Location, Parameter};
 use crate::ui::storage::{LESSON_EDITOR, LessonOrigin, SavedWork};
-use crate::view::lesson::{LessonProgress, LessonWork, QuizScore};
+use quorum_lesson_view::{LessonProgress, LessonWork, QuizScore};
+use quorum_lessons::{StepPhase, Submission};
+use quorum_timeline::Saved;
 
 /// The way in which the student has come to the open step. Only working through the lesson moves their place in it.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Default)]

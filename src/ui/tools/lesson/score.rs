@@ -1,7 +1,7 @@
 //! Takes over the quiz answers that an LMS has, and repeats the missed questions for *Try again*.
 
 use super::{OpenLesson, State};
-use crate::timeline::Session;
+use quorum_timeline::Session;
 
 impl State {
     /// Records the first answers that an LMS has from earlier visits. `2:1 3:0` is a right answer in step 2, and a

@@ -1,9 +1,9 @@
 //! Provides the open lesson to the panels that share, embed or export it.
 
 use super::{OpenLesson, State};
-use crate::lessons::SharedLesson;
-use crate::view::embed::ShareableLesson;
-use crate::words::tr;
+use quorum_lessons::SharedLesson;
+use quorum_sharing::embed::ShareableLesson;
+use quorum_words::tr;
 
 impl State {
     pub fn shareable_lesson(&self) -> Option<ShareableLesson> {

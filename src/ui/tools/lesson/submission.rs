@@ -2,7 +2,6 @@
 
 use super::rich_text::view_unhighlighted;
 use super::{Message, OpenLesson, State};
-use crate::lessons::{MAX_EXPLANATION_CHARS, StepPhase, Text};
 use crate::ui::browser::base_url;
 use crate::ui::components::{
     AutoCopyField, Dialog, button, close_button, copy_status_text, on_click, on_input,
@@ -10,10 +9,11 @@ use crate::ui::components::{
 };
 use crate::ui::player::{Effect, Player, dispatcher};
 use crate::ui::router::{Location, RouteId};
-use crate::view::Wording;
-use crate::view::lesson::LessonWork;
-use crate::view::submissions::Column;
-use crate::words::{key, tr};
+use quorum_homework_view::Column;
+use quorum_lesson_view::LessonWork;
+use quorum_lessons::{MAX_EXPLANATION_CHARS, StepPhase, Text};
+use quorum_view::Wording;
+use quorum_words::{key, tr};
 use yew::prelude::*;
 
 /// A message from the homework submission form.

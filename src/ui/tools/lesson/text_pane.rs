@@ -11,12 +11,12 @@ use super::quiz_result::view_quiz_result;
 use super::rich_text::{plain_text, view_spans, view_text, view_unhighlighted, view_with_code};
 use super::submission::{view_step_explanation, view_submission};
 use super::{Message, OpenLesson, State};
-use crate::lessons::{Block, Guide, StepPhase};
 use crate::ui::browser::{base_url, can_fullscreen, request_fullscreen, static_pages_url};
 use crate::ui::components::{button, close_glossary_tooltip, on_click, view_symbols};
-use crate::view::embed::EmbedContent;
-use crate::view::lesson::{LessonPage, Passage, glossary_url, spoiler_free_script};
-use crate::words::tr;
+use quorum_lesson_view::{LessonPage, Passage, glossary_url, spoiler_free_script};
+use quorum_lessons::{Block, Guide, StepPhase};
+use quorum_sharing::embed::EmbedContent;
+use quorum_words::tr;
 use yew::prelude::*;
 
 /// Renders the lesson text, the editor, a loading notice or a load error. `tools` holds the controls that a task needs.

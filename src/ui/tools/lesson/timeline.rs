@@ -1,11 +1,11 @@
 //! A lesson's timeline, with a button for each step. It hides the future, which would give away answers.
 
 use super::{Message, State};
-use crate::lessons::StepPhase;
 use crate::ui::components::{on_click, term_style};
-use crate::view::names::format_duration;
-use crate::view::timeline::leaderless_text;
-use crate::words::tr;
+use quorum_lessons::StepPhase;
+use quorum_view::names::format_duration;
+use quorum_view::timeline::leaderless_text;
+use quorum_words::tr;
 use yew::prelude::*;
 
 pub fn view_timeline(state: &State) -> Html {

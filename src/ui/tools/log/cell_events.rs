@@ -4,9 +4,9 @@
 //! There are many cells, so the listeners are on the matrix (event delegation).
 
 use super::{HoveredEntry, Message};
-use crate::raft::{Index, NodeId, Term};
 use crate::ui::player::{Navigation, dispatcher};
-use crate::view::inspector::why::Topic;
+use quorum_raft::{Index, NodeId, Term};
+use quorum_view::inspector::why::Topic;
 use wasm_bindgen::JsCast;
 use web_sys::{Element, EventTarget, HtmlElement};
 use yew::prelude::*;

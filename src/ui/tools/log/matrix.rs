@@ -5,15 +5,15 @@
 use super::cell_events;
 use super::matrix_columns::{MatrixColumns, MatrixContent};
 use super::row::LogRowProps;
-use crate::raft::{Index, NodeId, Term};
 use crate::ui::browser::SizeObserver;
 use crate::ui::components::ViewSwitch;
 use crate::ui::player::{Player, WhyQuery};
 use crate::ui::scheduler::{Memo, SharedList, keyed_memo, memo};
-use crate::view::log_columns::common_prefix_len;
-use crate::view::replication::Abbreviations;
-use crate::view::{CellState, LogRow, MemberView};
-use crate::words::tr;
+use quorum_raft::{Index, NodeId, Term};
+use quorum_view::log_columns::common_prefix_len;
+use quorum_view::replication::Abbreviations;
+use quorum_view::{CellState, LogRow, MemberView};
+use quorum_words::tr;
 use std::rc::Rc;
 use web_sys::Element;
 use yew::prelude::*;
@@ -394,11 +394,11 @@ impl Memo for HeaderProps {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::cluster::WorldOptions;
-    use crate::lessons::Highlight;
-    use crate::timeline::Session;
     use crate::ui::player::Highlights;
     use crate::ui::scheduler::Shared;
+    use quorum_cluster::WorldOptions;
+    use quorum_lessons::Highlight;
+    use quorum_timeline::Session;
 
     #[test]
     fn highlighting_an_entry_and_a_member_selects_that_members_term() {

@@ -3,7 +3,7 @@
 //! The cells keep their values for as long as collapsing the common prefix makes enough room. After that they show only
 //! terms. If even those don't fit, the first difference between the logs and their ends stay in view.
 
-use crate::view::log_columns::{Column, choose_columns};
+use quorum_view::log_columns::{Column, choose_columns};
 
 /// The width of a collapsed range, in CSS pixels. It must match the style sheet.
 const COLLAPSED_PX: u32 = 20;

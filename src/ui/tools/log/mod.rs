@@ -10,11 +10,11 @@ mod matrix_columns;
 mod row;
 mod tooltip;
 
-use crate::raft::{Index, Term};
 use crate::ui::player::{Chunk, Player, Tool};
 use crate::ui::scheduler::{Shared, memo};
-use crate::view::inspector::why::entry_history;
 pub use matrix::{MatrixFrame, view};
+use quorum_raft::{Index, Term};
+use quorum_view::inspector::why::entry_history;
 use tooltip::EntryTooltipProps;
 use yew::prelude::*;
 
@@ -84,8 +84,8 @@ pub fn view_tooltip(state: &State) -> Html {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::cluster::WorldOptions;
-    use crate::timeline::Session;
+    use quorum_cluster::WorldOptions;
+    use quorum_timeline::Session;
 
     /// Returns a player whose cluster has a leader, and the leader's only log entry.
     fn player_with_entry() -> (Player, HoveredEntry) {

@@ -1,16 +1,16 @@
 //! One member's row of the log matrix.
 
 use super::matrix_columns::MatrixColumns;
-use crate::raft::{Index, Term};
 use crate::ui::components::{
     cell_aria_label, cell_state_attribute, cell_text, entry_label, role_attribute, term_style,
     view_cell_content,
 };
 use crate::ui::scheduler::{Memo, Shared};
-use crate::view::log_columns::Column;
-use crate::view::replication::Abbreviations;
-use crate::view::{CellState, LogCell, LogRow, RoleView};
-use crate::words::tr;
+use quorum_raft::{Index, Term};
+use quorum_view::log_columns::Column;
+use quorum_view::replication::Abbreviations;
+use quorum_view::{CellState, LogCell, LogRow, RoleView};
+use quorum_words::tr;
 use std::rc::Rc;
 use yew::prelude::*;
 

@@ -3,9 +3,9 @@
 use crate::ui::browser::window_size;
 use crate::ui::components::{entry_history_table, term_style};
 use crate::ui::scheduler::{Memo, Shared};
-use crate::view::Names;
-use crate::view::inspector::why::EntryHistory;
-use crate::words::{key, tr, tr_with};
+use quorum_view::Names;
+use quorum_view::inspector::why::EntryHistory;
+use quorum_words::{key, tr, tr_with};
 use yew::prelude::*;
 
 /// The width of the tooltip in CSS pixels. Must match the style sheet.

@@ -1,10 +1,10 @@
 //! The captions of a run that the editor has opened: one sentence per term, and the outcome.
 
-use crate::raft_logs::{Demonstration, LogHistory, Notation, WatchGoal};
-use crate::timeline::{BranchId, Position};
 use crate::ui::player::Player;
-use crate::view::image_export::animation::{Caption, CaptionedScript};
-use crate::words::tr;
+use quorum_raft_logs::{Demonstration, LogHistory, Notation, WatchGoal};
+use quorum_sharing::image_export::animation::{Caption, CaptionedScript};
+use quorum_timeline::{BranchId, Position};
+use quorum_words::tr;
 
 pub(super) struct Captions {
     pub run_generation: u64,

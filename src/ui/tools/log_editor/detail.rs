@@ -1,9 +1,9 @@
 //! Renders the explanation of the selected entry, vote or election, with the runs that demonstrate it.
 
 use super::{Answers, Message, Question, RunKind, State};
-use crate::raft_logs::{EntryFate, EntryId, Feasibility, LogInput, WatchGoal};
 use crate::ui::components::button;
-use crate::words::tr;
+use quorum_raft_logs::{EntryFate, EntryId, Feasibility, LogInput, WatchGoal};
+use quorum_words::tr;
 use yew::prelude::*;
 
 pub fn view(state: &State) -> Html {

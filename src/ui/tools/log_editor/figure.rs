@@ -1,10 +1,10 @@
 //! Renders the given logs with each entry's fate, and the table of votes.
 
 use super::{Answers, Message, Question, State};
-use crate::raft::Term;
-use crate::raft_logs::{EntryFate, EntryId, GivenLogs, LogInput, Notation, text};
 use crate::ui::components::{on_click, term_style};
-use crate::words::tr;
+use quorum_raft::Term;
+use quorum_raft_logs::{EntryFate, EntryId, GivenLogs, LogInput, Notation, text};
+use quorum_words::tr;
 use yew::prelude::*;
 
 pub fn view(state: &State) -> Html {

@@ -11,17 +11,17 @@ pub use figure::view as view_figure;
 pub use panel::{view as view_panel, view_hide_checkbox};
 pub use sheet::view as view_sheet;
 
-use crate::cluster::{EtcdVersion, World};
-use crate::raft_logs::{
-    EntryFate, EntryId, Feasibility, GivenLogs, LogInput, LogVerdict, WatchGoal,
-};
-use crate::timeline::Position;
 use crate::ui::player::{Chunk, Effect, Player, RefreshFrequency, Tool, ViewId};
 use crate::ui::router::{Location, Parameter, RouteId};
-use crate::view::image_export::animation::CaptionedScript;
-use crate::view::replication::display_width;
-use crate::words::tr;
 use caption::Captions;
+use quorum_cluster::{EtcdVersion, World};
+use quorum_raft_logs::{
+    EntryFate, EntryId, Feasibility, GivenLogs, LogInput, LogVerdict, WatchGoal,
+};
+use quorum_sharing::image_export::animation::CaptionedScript;
+use quorum_timeline::Position;
+use quorum_view::replication::display_width;
+use quorum_words::tr;
 
 /// The figures of the Raft paper, by number.
 const FIGURES: [(&str, &str); 6] = [
@@ -56,7 +56,6 @@ pub enum Message {
 
 /// A part of the answer that the user can select, and thereby reveal.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-#[non_exhaustive]
 pub enum Question {
     Verdict,
     Entry(EntryId),
@@ -65,7 +64,6 @@ pub enum Question {
 }
 
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-#[non_exhaustive]
 pub enum RunKind {
     /// Plays from empty logs to the given ones.
     History,

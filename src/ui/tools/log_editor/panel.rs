@@ -1,10 +1,10 @@
 //! Renders the editor's panel: the text field, the verdict with its history, and the option that hides the answers.
 
 use super::{Answers, FIGURES, Message, Question, RunKind, State};
-use crate::raft::Term;
-use crate::raft_logs::{Feasibility, LogHistory, LogInput, Notation};
 use crate::ui::components::{button, dropdown, on_click, on_input, term_style};
-use crate::words::tr;
+use quorum_raft::Term;
+use quorum_raft_logs::{Feasibility, LogHistory, LogInput, Notation};
+use quorum_words::tr;
 use yew::prelude::*;
 
 pub fn view(state: &State, offers_hiding: bool) -> Html {

@@ -3,12 +3,12 @@
 //! The sheet is a column of small SVG drawings, so that it can be exported and a page can break between them.
 
 use super::{Answers, State};
-use crate::raft::Term;
-use crate::raft_logs::{EntryFate, Feasibility, GivenLogs, Notation, text};
 use crate::ui::components::{term_style, view_text_lines};
-use crate::view::image_export::text_layout::{LINE_HEIGHT_EM, StyledText};
-use crate::view::stage::geometry::format_coord;
-use crate::words::tr;
+use quorum_raft::Term;
+use quorum_raft_logs::{EntryFate, Feasibility, GivenLogs, Notation, text};
+use quorum_view::stage::geometry::format_coord;
+use quorum_view::text_layout::{LINE_HEIGHT_EM, StyledText};
+use quorum_words::tr;
 use yew::prelude::*;
 
 /// The width of a printout.

@@ -2,11 +2,11 @@
 //!
 //! Each image goes into the browser's part of the zip before the next block starts, so the app holds one at a time.
 
-use crate::lessons::ZipWriter;
 use crate::ui::browser::{PendingDownload, read_bytes, unix_time_us};
-use crate::view::notes::{BlockImage, DrawnImage, ImageFormat, NotesFile};
-use crate::view::scenarios::BlockReview;
-use crate::words::tr;
+use quorum_lessons::ZipWriter;
+use quorum_sharing::notes::{BlockImage, DrawnImage, ImageFormat, NotesFile};
+use quorum_view::scenarios::BlockReview;
+use quorum_words::tr;
 use std::rc::Rc;
 use web_sys::File;
 use yew::prelude::*;

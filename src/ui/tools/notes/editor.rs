@@ -4,10 +4,10 @@
 //! element for each line and gives it its height.
 
 use super::Message;
-use crate::script::Block;
 use crate::ui::components::on_input;
-use crate::view::scenarios::{BlockReview, ScriptProblem};
-use crate::words::tr;
+use quorum_script::Block;
+use quorum_view::scenarios::{BlockReview, ScriptProblem};
+use quorum_words::tr;
 use yew::prelude::*;
 
 /// Renders the editor. A block of a file is read-only, and has the file's line numbers, after `line_offset`.

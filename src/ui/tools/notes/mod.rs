@@ -16,11 +16,11 @@ use crate::ui::browser::{load_local, read_bytes};
 use crate::ui::components::focus_after_draft_message;
 use crate::ui::player::{Chunk, Effect, Player, Tool, dispatcher, script_slice};
 use crate::ui::storage::{Draft, DraftMessage, DraftStore, NOTES_EDITOR_PREFIX};
-use crate::view::notes::NotesFile;
-use crate::view::scenarios::{BlockReview, EXAMPLES, Reviewer};
-use crate::words::tr;
 use open_file::OpenFile;
 use preview::StepRequest;
+use quorum_sharing::notes::NotesFile;
+use quorum_view::scenarios::{BlockReview, EXAMPLES, Reviewer};
+use quorum_words::tr;
 use std::rc::Rc;
 use web_sys::File;
 use yew::platform::spawn_local;
@@ -34,7 +34,6 @@ const LINKED: usize = EXAMPLES.len();
 
 /// The form in which a script is copied.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-#[non_exhaustive]
 pub enum Format {
     Block,
     Link,
@@ -42,7 +41,6 @@ pub enum Format {
 }
 
 #[derive(Clone, PartialEq, Debug)]
-#[non_exhaustive]
 pub enum Message {
     /// Loads the stored scripts, and shows the script of the URL if it has one.
     Open(Option<String>),
@@ -70,7 +68,6 @@ pub enum Message {
 }
 
 #[derive(Default)]
-#[non_exhaustive]
 pub struct State {
     example: usize,
     /// The user's version of each example. The list is empty until the editor has opened.

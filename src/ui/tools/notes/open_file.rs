@@ -3,9 +3,9 @@
 use super::Message;
 use crate::ui::components::{on_click, view_code_spans};
 use crate::ui::player::script_slice;
-use crate::view::notes::NotesFile;
-use crate::view::scenarios::{BlockReview, Reviewer};
-use crate::words::tr;
+use quorum_sharing::notes::NotesFile;
+use quorum_view::scenarios::{BlockReview, Reviewer};
+use quorum_words::tr;
 use std::rc::Rc;
 use web_sys::File;
 use yew::prelude::*;

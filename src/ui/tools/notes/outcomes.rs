@@ -2,8 +2,8 @@
 
 use super::Message;
 use crate::ui::components::{on_click, view_code_spans};
-use crate::view::scenarios::{BlockReview, ScriptProblem, StepReview};
-use crate::words::tr;
+use quorum_view::scenarios::{BlockReview, ScriptProblem, StepReview};
+use quorum_words::tr;
 use yew::prelude::*;
 
 pub fn view(review: &BlockReview) -> Html {

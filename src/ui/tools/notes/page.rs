@@ -4,7 +4,6 @@ use super::download::{BlockDrawerView, Download};
 use super::open_file::OpenFile;
 use super::preview::Preview;
 use super::{Format, LINKED, Message, State, editor, outcomes, read_file};
-use crate::timeline::MAX_LINK;
 use crate::ui::browser::{base_url, is_localhost_or_file, is_single_file};
 use crate::ui::components::{
     AutoCopyField, button, copy_status_text, file_button, segment_button, view_code_spans,
@@ -12,9 +11,10 @@ use crate::ui::components::{
 };
 use crate::ui::player::dispatcher;
 use crate::ui::router::{Location, Parameter};
-use crate::view::embed::iframe_snippet;
-use crate::view::scenarios::{EXAMPLES, ScriptProblem, code_block};
-use crate::words::{key, language, tr};
+use quorum_sharing::embed::iframe_snippet;
+use quorum_timeline::MAX_LINK;
+use quorum_view::scenarios::{EXAMPLES, ScriptProblem, code_block};
+use quorum_words::{key, language, tr};
 use yew::prelude::*;
 
 /// The height of the result until it has reported its own, in pixels.

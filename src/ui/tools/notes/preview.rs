@@ -3,7 +3,7 @@
 use super::Message;
 use crate::ui::browser::{GuestFrame, scroll_into_view};
 use crate::ui::player::dispatcher;
-use crate::words::tr;
+use quorum_words::tr;
 use yew::prelude::*;
 
 /// The step that the author last asked to see. Each request differs from the one before, even for the same step.

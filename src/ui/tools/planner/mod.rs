@@ -2,18 +2,18 @@
 
 mod zones;
 
-use crate::cluster::EtcdVersion;
-use crate::raft::quorum::majority;
-use crate::timeline::Session;
 use crate::ui::components::{button, on_click, on_input, segment_button};
 use crate::ui::player::{Effect, Player, Tool};
-use crate::view::planner::{
+use quorum_cluster::EtcdVersion;
+use quorum_raft::quorum::majority;
+use quorum_timeline::Session;
+use quorum_words::{Key, key, tr};
+use quorum_workbench::planner::{
     DEFAULT_RATE_INDEX, Downtime, FAILURE_RATES_PER_10K, MAX_CLUSTER_SIZE, MAX_ZONES, NetworkSplit,
     availability_percent, fault_tolerance, isolated_zone_cluster_with_version, nines,
     partitioned_cluster_with_version, splits, yearly_downtime,
 };
-use crate::view::topology::Zone;
-use crate::words::{Key, key, tr};
+use quorum_workbench::topology::Zone;
 use yew::prelude::*;
 
 #[derive(Clone, PartialEq, Eq, Debug)]
@@ -324,7 +324,7 @@ fn view_nines_chart(chosen: usize, chance: u32) -> Html {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::cluster::WorldOptions;
+    use quorum_cluster::WorldOptions;
 
     #[test]
     fn simulating_a_split_opens_a_run_and_keeps_the_form() {

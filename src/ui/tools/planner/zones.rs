@@ -2,8 +2,8 @@
 
 use super::{Message, view_number_picker};
 use crate::ui::components::on_click;
-use crate::view::planner::{MAX_ZONES, zone_losses};
-use crate::words::{key, tr, tr_with};
+use quorum_words::{key, tr, tr_with};
+use quorum_workbench::planner::{MAX_ZONES, zone_losses};
 use yew::prelude::*;
 
 /// Renders the picker for the number of zones, and a table with the effect of losing each zone.

@@ -3,13 +3,13 @@
 use super::{Message, State};
 use crate::ui::components::{PlaybackBar, input_value, on_click, term_style};
 use crate::ui::player::{Permission, Player, dispatcher};
-use crate::view::names::format_duration;
-use crate::view::playground::{
+use quorum_view::names::format_duration;
+use quorum_view::playground::{
     CLUSTER_SIZES, CrashButton, TourHighlight, TrackSegment, crashed_members,
 };
-use crate::view::quorum_table::QuorumSize;
-use crate::view::stage::geometry::format_coord;
-use crate::words::tr;
+use quorum_view::quorum_table::QuorumSize;
+use quorum_view::stage::geometry::format_coord;
+use quorum_words::tr;
 use yew::prelude::*;
 
 /// The resolution of the rewind slider.

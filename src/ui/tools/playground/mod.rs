@@ -1,5 +1,5 @@
 //! The playground's controls and panels: *Crash the leader*, rewind slider, status line and guided tour.
-//! Their view models are in [`crate::view::playground`].
+//! Their view models are in [`quorum_view::playground`].
 
 mod controls;
 mod keyboard;
@@ -16,11 +16,11 @@ pub use saved_state::SavedState;
 pub use status::view_status_line;
 pub use tour::{view_restart_tour_button, view_tour};
 
-use crate::sim::SimTime;
-use crate::timeline::{BranchId, Session};
 use crate::ui::player::{Chunk, Player, Tool, ViewId};
 use crate::ui::scheduler::Shared;
-use crate::view::playground::{
+use quorum_sim::SimTime;
+use quorum_timeline::{BranchId, Session};
+use quorum_view::playground::{
     self, ClientSettings, CrashButton, EventTrack, Prompt, RequestView, Tour, TourHighlight,
     WriteView,
 };
@@ -29,7 +29,6 @@ use crate::view::playground::{
 const ERROR_DISPLAY_US: u64 = 5_000_000;
 
 #[derive(Clone, PartialEq, Debug)]
-#[non_exhaustive]
 pub enum Message {
     /// Crashes the leader or restarts crashed members, whichever the playground's crash button currently offers.
     CrashOrRestart,
@@ -50,7 +49,6 @@ pub enum Message {
     DismissNotice,
 }
 
-#[non_exhaustive]
 pub struct State {
     /// The guided tour, or `None` if it isn't shown.
     tour: Option<Tour>,

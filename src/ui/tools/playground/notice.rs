@@ -1,16 +1,15 @@
 //! The playground's notice: a hint or a warning that needs no response, and so doesn't replace the status line.
 
 use super::{Message, State};
-use crate::cluster::Action;
-use crate::kv::Request;
-use crate::timeline::{BranchId, Position, Session};
 use crate::ui::components::{button, close_button};
-use crate::view::narrator::Outlook;
-use crate::words::tr;
+use quorum_cluster::Action;
+use quorum_kv::Request;
+use quorum_timeline::{BranchId, Position, Session};
+use quorum_view::narrator::Outlook;
+use quorum_words::tr;
 use yew::prelude::*;
 
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-#[non_exhaustive]
 pub enum Notice {
     /// An action at the position `at` has replaced `count` later ones, which are still on `branch`.
     Replaced {

@@ -1,13 +1,12 @@
 //! The playground's state besides its run, as it is kept in session storage.
 
 use super::State;
-use crate::raft::NodeId;
 use crate::ui::player::{Player, Speed};
-use crate::view::playground::{CLIENT_IDS, ClientSettings, Tour};
+use quorum_raft::NodeId;
+use quorum_view::playground::{CLIENT_IDS, ClientSettings, Tour};
 
 /// Lines of the form `name value`. A line that is missing or malformed leaves the default.
 #[derive(Clone, PartialEq, Eq, Debug, Default)]
-#[non_exhaustive]
 pub struct SavedState(pub String);
 
 /// The names of each client's endpoint and key.

@@ -2,7 +2,7 @@
 
 use crate::ui::components::{LegendButton, button, status_color_class, view_markup};
 use crate::ui::player::{Navigation, Player, ViewId};
-use crate::words::tr;
+use quorum_words::tr;
 use yew::prelude::*;
 
 /// Renders the status line. `announcement` is the screen reader's text, which changes less often.

@@ -3,8 +3,8 @@
 use super::{Message, State};
 use crate::ui::components::{button, view_markup};
 use crate::ui::player::Player;
-use crate::view::playground::TOUR_STEP_COUNT;
-use crate::words::tr;
+use quorum_view::playground::TOUR_STEP_COUNT;
+use quorum_words::tr;
 use yew::prelude::*;
 
 /// Renders the button that starts the tour, unless the tour is in progress.

@@ -1,11 +1,11 @@
 //! Handles the playground's messages, and reacts to the user's actions from any source.
 
 use super::{Message, Notice, State};
-use crate::cluster::{Action, EtcdVersion};
 use crate::ui::player::{Effect, PlaybackHold, Player, ViewId};
-use crate::view::narrator::Outlook;
-use crate::view::playground::{self, CLUSTER_SIZES, CrashButton, TOUR_CLUSTER_SIZE};
-use crate::words::tr;
+use quorum_cluster::{Action, EtcdVersion};
+use quorum_view::narrator::Outlook;
+use quorum_view::playground::{self, CLUSTER_SIZES, CrashButton, TOUR_CLUSTER_SIZE};
+use quorum_words::tr;
 
 impl State {
     /// Reacts to an action since the last call, and returns whether there was one. A pause lasts, but a hold ends,

@@ -8,17 +8,16 @@ mod view;
 pub use stops::StopProgress;
 pub use view::{view_bar, view_problems};
 
-use crate::script::BlockView;
-use crate::timeline::{Position, Session};
 use crate::ui::player::{Chunk, Effect, Player, ScriptPlayback, Tool, script_slice};
-use crate::view::image_export::animation::CaptionedScript;
-use crate::view::scenarios::{
+use quorum_script::BlockView;
+use quorum_sharing::image_export::animation::CaptionedScript;
+use quorum_timeline::{Position, Session};
+use quorum_view::scenarios::{
     CaptionedRun, CaptionedTimeline, HeartbeatSteps, ScriptLoader, ScriptProblem,
     position_on_branch,
 };
 
 #[derive(Clone, PartialEq, Eq, Debug)]
-#[non_exhaustive]
 pub enum Message {
     OpenScript(String),
     OpenBuiltIn(String),
@@ -54,7 +53,6 @@ struct OpenScenario {
 
 /// The step whose caption is shown.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-#[non_exhaustive]
 pub struct ShownStep {
     pub index: usize,
     pub view: BlockView,
@@ -64,7 +62,6 @@ pub struct ShownStep {
 }
 
 #[derive(Default)]
-#[non_exhaustive]
 pub struct State {
     pub shown_step: Option<ShownStep>,
     open: Option<OpenScenario>,

@@ -5,7 +5,6 @@ use crate::ui::player::Player;
 
 /// A scenario's place among its stops, which the host page of a code block follows.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Default)]
-#[non_exhaustive]
 pub struct StopProgress {
     /// The stop that the playhead has reached, or that comes next.
     pub stop: usize,

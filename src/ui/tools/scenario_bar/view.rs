@@ -3,8 +3,8 @@
 use super::{Message, OpenScenario, State};
 use crate::ui::components::{on_click, view_code_spans};
 use crate::ui::player::Player;
-use crate::view::scenarios::{ScriptProblem, text_direction};
-use crate::words::tr;
+use quorum_view::scenarios::{ScriptProblem, text_direction};
+use quorum_words::tr;
 use yew::prelude::*;
 
 /// The largest number of steps that a slide shows as dots.

@@ -6,16 +6,16 @@ mod tests;
 
 pub use page::view_panel_buttons;
 
-use crate::script::Scenario;
-use crate::timeline::{BranchId, Position};
 use crate::ui::browser::media_matches;
 use crate::ui::player::{Effect, Navigation, Player, ScriptPlayback, Tool, ViewId};
-use crate::view::image_export::animation::{Caption, CaptionedScript};
-use crate::view::scenarios::{
+use quorum_script::Scenario;
+use quorum_sharing::image_export::animation::{Caption, CaptionedScript};
+use quorum_timeline::{BranchId, Position};
+use quorum_view::scenarios::{
     PaperOpening, ScriptTimeline, find_panel, follows_script, load_recording, opening_position,
     script_timeline,
 };
-use crate::words::tr;
+use quorum_words::tr;
 use yew::Html;
 
 /// Media query for windows in which a figure of logs needs the sidebar's place. Its captions then appear above it.

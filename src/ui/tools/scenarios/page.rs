@@ -1,16 +1,16 @@
 //! Renders the scenarios panel: the list of scenarios, or the open scenario with its script.
 
 use super::{ActiveScenario, Message, State};
-use crate::script::Outline;
-use crate::script::Scenario;
 use crate::ui::browser::{reveal_in_container, static_pages_url};
 use crate::ui::components::{button, on_click};
-use crate::view::lesson::faq_url;
-use crate::view::names::format_seconds;
-use crate::view::scenarios::{
+use quorum_lesson_view::faq_url;
+use quorum_script::Outline;
+use quorum_script::Scenario;
+use quorum_view::names::format_seconds;
+use quorum_view::scenarios::{
     FIGURE_8_PANELS, ScriptProgress, Step, is_figure_8, listed_groups, translated,
 };
-use crate::words::{key, tr};
+use quorum_words::{key, tr};
 use yew::prelude::*;
 
 pub fn view(state: &State) -> Html {

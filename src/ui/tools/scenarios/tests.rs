@@ -1,11 +1,11 @@
 //! Native tests of how the scenarios panel drives the player.
 
 use super::*;
-use crate::cluster::{Action, WorldOptions};
-use crate::raft::NodeId;
-use crate::script::SCENARIOS;
-use crate::timeline::Session;
 use crate::ui::player::ViewId;
+use quorum_cluster::{Action, WorldOptions};
+use quorum_raft::NodeId;
+use quorum_script::SCENARIOS;
+use quorum_timeline::Session;
 
 /// The scenarios panel's state, together with a player.
 struct Fixture {

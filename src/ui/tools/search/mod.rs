@@ -2,16 +2,16 @@
 
 mod page;
 
-use crate::chaos::Profile;
-use crate::raft::rules::Rule;
 use crate::ui::browser::WorkerPool;
 use crate::ui::player::{Effect, Navigation, Player, Tool};
-use crate::view::inspector::why::Topic;
-use crate::view::search::{
+use quorum_chaos::Profile;
+use quorum_raft::rules::Rule;
+use quorum_view::inspector::why::Topic;
+use quorum_words::tr;
+use quorum_workbench::search::{
     MAX_RUNS, Search, SearchQuery, SearchShard, ShardReport, parse_condition,
 };
-use crate::view::worker_tasks;
-use crate::words::tr;
+use quorum_workbench::worker_tasks;
 use yew::Html;
 
 /// The largest cluster size to search. Larger clusters are slower to simulate and reveal nothing new.

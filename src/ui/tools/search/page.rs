@@ -1,17 +1,17 @@
 //! Renders the counterexample search panel: the form, the progress and the result.
 
 use super::{Form, MAX_MEMBERS, Message, State};
-use crate::chaos::Profile;
-use crate::raft::rules::Rule;
 use crate::ui::browser::scroll_into_view;
 use crate::ui::components::{button, error_alert, on_click, on_input, selected_index};
 use crate::ui::player::dispatcher;
-use crate::view::names::format_seconds;
-use crate::view::rules;
-use crate::view::search::{
+use quorum_chaos::Profile;
+use quorum_raft::rules::Rule;
+use quorum_view::names::format_seconds;
+use quorum_view::rules;
+use quorum_words::{Key, key, tr, tr_with};
+use quorum_workbench::search::{
     CounterexampleView, MAX_RUNS, PRESET_CONDITIONS, SearchProgress, profile_name,
 };
-use crate::words::{Key, key, tr, tr_with};
 use std::fmt::Display;
 use yew::prelude::*;
 

@@ -1,23 +1,23 @@
-//! The sequence diagram tool: messages between members over time. [`crate::view::sequence`] lays out the diagram; this
+//! The sequence diagram tool: messages between members over time. [`quorum_view::sequence`] lays out the diagram; this
 //! module chooses what it shows and handles gestures on it.
 
-use crate::cluster::Address;
-use crate::sim::{FlightId, SimTime};
-use crate::timeline::{BranchId, Position};
 use crate::ui::components::chart::{
     Chart, ChartConfig, ChartProps, ChartViewport, Gesture, GestureResult, HIT_RADIUS_PX,
     view_still,
 };
 use crate::ui::player::{Effect, Navigation, Player, RefreshFrequency, Tool, ViewId, dispatcher};
 use crate::ui::scheduler::Shared;
-use crate::view::commands::CommandTarget;
-use crate::view::inspector::why::Topic;
-use crate::view::sequence::{
+use quorum_cluster::Address;
+use quorum_sim::{FlightId, SimTime};
+use quorum_timeline::{BranchId, Position};
+use quorum_view::commands::CommandTarget;
+use quorum_view::inspector::why::Topic;
+use quorum_view::sequence::{
     Diagram, DiagramOptions, Figure, FigureKind, Selectable, TimeWindow, fitted_window, svg,
 };
-use crate::view::stage::geometry::Point;
-use crate::view::{Names, names};
-use crate::words::{key, tr};
+use quorum_view::stage::geometry::Point;
+use quorum_view::{Names, names};
+use quorum_words::{key, tr};
 use yew::prelude::*;
 
 /// The width and height of the exported SVG image.

@@ -1,11 +1,11 @@
 //! Tests of the sequence diagram tool: caching, gestures, selection and SVG export.
 
 use super::*;
-use crate::cluster::{Action, ClientId, WorldOptions};
-use crate::kv::Request;
-use crate::raft::NodeId;
-use crate::timeline::Session;
 use crate::ui::player::WhyQuery;
+use quorum_cluster::{Action, ClientId, WorldOptions};
+use quorum_kv::Request;
+use quorum_raft::NodeId;
+use quorum_timeline::Session;
 
 /// A player paused after one simulated second, and its sequence diagram.
 struct Fixture {

@@ -7,25 +7,25 @@ mod panel;
 mod tests;
 mod topology;
 
-use crate::base::CollectByInsert;
-use crate::cluster::{EtcdVersion, WorldOptions};
-use crate::raft::rules::{Rule, Rules};
-use crate::sim::LinkOptions;
-use crate::timeline::{Session, Setup};
 use crate::ui::player::{Effect, Navigation, Player, Tool, ViewId};
-use crate::view::Wording;
-use crate::view::commands::CommandTarget;
-use crate::view::kubernetes;
-use crate::view::settings::{
+pub use panel::view;
+use quorum_base::CollectByInsert;
+use quorum_cluster::{EtcdVersion, WorldOptions};
+use quorum_raft::rules::{Rule, Rules};
+use quorum_sim::LinkOptions;
+use quorum_timeline::{Session, Setup};
+use quorum_view::Wording;
+use quorum_view::commands::CommandTarget;
+use quorum_view::kubernetes;
+use quorum_view::settings::{
     Field, OneWayLatencies, Preset, Section, parse_members, parse_seed, run_kubeadm_startup,
     warnings_with_latencies,
 };
-use crate::view::topology::{
+use quorum_words::tr;
+use quorum_workbench::topology::{
     Arrangement, INTRA_REGION_RTT_MS, Placement, PlacementChange, PlacementError, advised_timers,
     timer_warning,
 };
-use crate::words::tr;
-pub use panel::view;
 use std::collections::BTreeMap;
 
 #[derive(Clone, PartialEq, Debug)]

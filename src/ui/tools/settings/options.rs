@@ -1,11 +1,11 @@
 //! Renders the settings panel's collapsible sections of cluster options and Raft rules.
 
 use super::{FieldErrors, Message, State};
-use crate::raft::rules::Rule;
 use crate::ui::components::{button, error_alert, on_click, validated_input};
-use crate::view::rules;
-use crate::view::settings::{Field, FieldInput, Section};
-use crate::words::{key, tr};
+use quorum_raft::rules::Rule;
+use quorum_view::rules;
+use quorum_view::settings::{Field, FieldInput, Section};
+use quorum_words::{key, tr};
 use yew::prelude::*;
 
 pub fn view_option_sections(state: &State, errors: &FieldErrors) -> Html {

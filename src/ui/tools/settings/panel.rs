@@ -3,7 +3,6 @@
 use super::options::view_option_sections;
 use super::topology::{view_member_locations, view_topology_preset_select};
 use super::{Message, NumberInputState, State};
-use crate::cluster::EtcdVersion;
 use crate::ui::browser::random_seed;
 use crate::ui::components::{
     button, error_alert, glossary_term_button, on_click, segment_button, selected_index,
@@ -11,9 +10,10 @@ use crate::ui::components::{
 };
 use crate::ui::player::{Navigation, Player, ViewId, dispatcher};
 use crate::ui::scheduler::{Memo, memo};
-use crate::view::settings::Preset;
-use crate::view::topology::{Placement, PlacementError};
-use crate::words::{key, tr};
+use quorum_cluster::EtcdVersion;
+use quorum_view::settings::Preset;
+use quorum_words::{key, tr};
+use quorum_workbench::topology::{Placement, PlacementError};
 use yew::prelude::*;
 
 pub fn view(state: &State, player: &Player) -> Html {

@@ -1,13 +1,15 @@
 //! Renders the topology part of the settings form: arrangement presets, member locations and round-trip times.
 
 use super::{Message, State};
-use crate::raft::NodeId;
 use crate::ui::components::{button, dropdown, error_alert, selected_index, validated_input};
 use crate::ui::player::dispatcher;
-use crate::view::commands::Unit;
-use crate::view::names;
-use crate::view::topology::{Arrangement, Placement, PlacementChange, Region, RegionPair, Zone};
-use crate::words::tr;
+use quorum_raft::NodeId;
+use quorum_view::commands::Unit;
+use quorum_view::names;
+use quorum_words::tr;
+use quorum_workbench::topology::{
+    Arrangement, Placement, PlacementChange, Region, RegionPair, Zone,
+};
 use yew::prelude::*;
 
 pub fn view_topology_preset_select(state: &State) -> Html {

@@ -1,10 +1,10 @@
 //! The progress and error dialogs for opening a saved simulation run, and for other actions that fail.
 
 use super::{Message, State};
-use crate::timeline::ReplayProgress;
 use crate::ui::components::{Dialog, button};
 use crate::ui::player::dispatcher;
-use crate::words::tr;
+use quorum_timeline::ReplayProgress;
+use quorum_words::tr;
 use yew::prelude::*;
 
 /// Renders the progress dialog while a run is opening, and the error dialog if opening failed.

@@ -5,7 +5,7 @@ use crate::ui::browser::is_sandboxed;
 use crate::ui::components::{Dialog, close_button, segment_button, tab_button};
 use crate::ui::layout::view_share_button;
 use crate::ui::player::{Navigation, ViewId, dispatcher};
-use crate::words::tr;
+use quorum_words::tr;
 use yew::prelude::*;
 
 const CLOSE: Navigation = Navigation::CloseView(ViewId::Share);

@@ -1,13 +1,13 @@
 //! Renders the *File* tab, which saves and opens runs and lessons.
 
 use super::{Message, State};
-use crate::base::escape_markup;
 use crate::ui::browser::{download_text, fetch_text, is_single_file};
 use crate::ui::components::{button, file_button};
 use crate::ui::player::dispatcher;
 use crate::ui::router::{Location, Parameter, RouteId};
-use crate::view::embed::ShareableLesson;
-use crate::words::{key, tr};
+use quorum_base::escape_markup;
+use quorum_sharing::embed::ShareableLesson;
+use quorum_words::{key, tr};
 use yew::prelude::*;
 
 /// Renders the tab. A screen that doesn't show a run has nothing to save.

@@ -5,9 +5,9 @@ use crate::ui::browser::{base_url, is_localhost_or_file, static_pages_url};
 use crate::ui::components::{AutoCopyField, button, copy_status_text};
 use crate::ui::player::dispatcher;
 use crate::ui::router::Location;
-use crate::view::embed::EmbedContent;
-use crate::view::lesson::page_url;
-use crate::words::tr;
+use quorum_lesson_view::page_url;
+use quorum_sharing::embed::EmbedContent;
+use quorum_words::tr;
 use yew::prelude::*;
 
 /// Renders the tab for a run, a scenario or a lesson. A link to the run opens at `destination`.

@@ -1,12 +1,12 @@
 //! Tests of sharing and opening runs, without a browser.
 
 use super::*;
-use crate::cluster::{Action, ClientId, WorldOptions};
-use crate::kv::Request;
-use crate::raft::NodeId;
-use crate::sim::SimTime;
-use crate::timeline::MAX_TIME;
 use crate::ui::player::ViewId;
+use quorum_cluster::{Action, ClientId, WorldOptions};
+use quorum_kv::Request;
+use quorum_raft::NodeId;
+use quorum_sim::SimTime;
+use quorum_timeline::MAX_TIME;
 
 struct Harness {
     state: State,

@@ -1,13 +1,13 @@
 //! The expensive part of the cluster diagram's layout, cached until the diagram's size, members or partition change.
 
 use super::StageProps;
-use crate::raft::NodeId;
 use crate::ui::player::StageCorners;
-use crate::view::replication::display_width;
-use crate::view::stage::geometry::{KubernetesLayout, Rect, StageLayout};
-use crate::view::stage::partition_areas::{ClientRectAndEndpoint, PartitionLayout};
-use crate::view::stage::{partition_lines, playground_layout, side_letters};
-use crate::words::tr;
+use quorum_raft::NodeId;
+use quorum_view::replication::display_width;
+use quorum_view::stage::geometry::{KubernetesLayout, Rect, StageLayout};
+use quorum_view::stage::partition_areas::{ClientRectAndEndpoint, PartitionLayout};
+use quorum_view::stage::{partition_lines, playground_layout, side_letters};
+use quorum_words::tr;
 
 /// The stage width below which the corner controls are stacked. Must match `styles/stage/controls.css`.
 const NARROW_WIDTH_PX: f64 = 520.0;

@@ -3,15 +3,15 @@
 use crate::ui::components::{on_activation_key, on_click, status_color_class};
 use crate::ui::player::Navigation;
 use crate::ui::scheduler::{Memo, Shared};
-use crate::view::commands::CommandTarget;
-use crate::view::internal::client_letter;
-use crate::view::playground::WriteTone;
-use crate::view::replication::{display_width, truncate_key, truncate_value};
-use crate::view::request_form::RequestRow;
-use crate::view::stage::geometry::{Point, Rect, format_coord, svg_translate};
-use crate::view::stage::partition_areas::ClientCardSize;
-use crate::view::{ClientView, Names};
-use crate::words::tr;
+use quorum_view::commands::CommandTarget;
+use quorum_view::playground::WriteTone;
+use quorum_view::replication::{display_width, truncate_key, truncate_value};
+use quorum_view::request_form::RequestRow;
+use quorum_view::stage::geometry::{Point, Rect, format_coord, svg_translate};
+use quorum_view::stage::partition_areas::ClientCardSize;
+use quorum_view::wording::labels::client_letter;
+use quorum_view::{ClientView, Names};
+use quorum_words::tr;
 use yew::prelude::*;
 
 /// The maximum width of an endpoint's name, in columns.

@@ -4,9 +4,9 @@ use super::positions::Positions;
 use super::{Message, StageProps};
 use crate::ui::components::{button, on_click};
 use crate::ui::player::{Navigation, StageCorners};
-use crate::view::commands::CommandTarget;
-use crate::view::stage::geometry::{Rect, flight_fraction, format_coord};
-use crate::words::tr;
+use quorum_view::commands::CommandTarget;
+use quorum_view::stage::geometry::{Rect, flight_fraction, format_coord};
+use quorum_words::tr;
 use yew::prelude::*;
 
 /// Renders the buttons that inspect the network and start a newly added member.

@@ -1,8 +1,8 @@
 //! Badges on a member's circle that show faults of its process, clock, disk and certificates.
 
-use crate::view::stage::geometry::{Point, format_coord, svg_translate};
-use crate::view::{MachineView, names};
-use crate::words::tr;
+use quorum_view::stage::geometry::{Point, format_coord, svg_translate};
+use quorum_view::{MachineView, names};
+use quorum_words::tr;
 use yew::prelude::*;
 
 /// Renders the SVG hatch pattern that fills paused members.

@@ -3,10 +3,10 @@
 
 use super::Message;
 use super::positions::Positions;
-use crate::raft::NodeId;
 use crate::ui::player::{Navigation, dispatcher};
-use crate::view::stage::geometry::{Point, format_coord};
-use crate::view::stage::partition_lines::{self, polyline};
+use quorum_raft::NodeId;
+use quorum_view::stage::geometry::{Point, format_coord};
+use quorum_view::stage::partition_lines::{self, polyline};
 use yew::prelude::*;
 
 /// The maximum pointer movement that still counts as a click, in CSS pixels.

@@ -3,19 +3,19 @@
 
 use super::StageProps;
 use super::positions::Positions;
-use crate::cluster::ClientId;
-use crate::cluster::kubernetes::{Pod, Worker};
-use crate::lessons::UiPart;
 use crate::ui::components::{customer_icon, on_click, pod_icon};
 use crate::ui::player::{Highlights, Navigation, dispatcher};
 use crate::ui::scheduler::{Memo, Shared, keyed_memo, memo};
-use crate::view::commands::CommandTarget;
-use crate::view::kubernetes::{ComponentHealth, ComponentStatus, KubernetesView, describe_worker};
-use crate::view::stage::geometry::{
+use quorum_cluster::ClientId;
+use quorum_cluster::kubernetes::{Pod, Worker};
+use quorum_lessons::UiPart;
+use quorum_view::commands::CommandTarget;
+use quorum_view::kubernetes::{ComponentHealth, ComponentStatus, KubernetesView, describe_worker};
+use quorum_view::stage::geometry::{
     KubernetesLayout, POD_SIZE, Point, Rect, format_coord, svg_translate,
 };
-use crate::view::{RoleView, client_name};
-use crate::words::tr;
+use quorum_view::{RoleView, client_name};
+use quorum_words::tr;
 use yew::prelude::*;
 
 /// Renders the Kubernetes demo, or nothing if the simulation run has none.

@@ -1,10 +1,10 @@
 //! Decides when each in-flight message shows its label, so that labels cover nothing else in the cluster diagram.
 
 use super::positions::Positions;
-use crate::sim::{FlightId, SimTime};
 use crate::ui::scheduler::MessagePath;
-use crate::view::stage::geometry::{LabelInterval, Trajectory};
-use crate::view::stage::message_placement::labels_crowd;
+use quorum_sim::{FlightId, SimTime};
+use quorum_view::stage::geometry::{LabelInterval, Trajectory};
+use quorum_view::stage::message_placement::labels_crowd;
 
 /// The stage area needed per message label, in square pixels. Messages beyond that density are drawn unlabelled.
 const AREA_PER_LABEL_PX2: f64 = 19_000.0;

@@ -11,16 +11,16 @@ use crate::ui::components::{
 };
 use crate::ui::player::{Navigation, PlayerMessage};
 use crate::ui::scheduler::{Memo, Shared};
-use crate::view::commands::CommandTarget;
-use crate::view::playground::CLUSTER_SIZES;
-use crate::view::replication::{display_width, truncate, truncate_key, truncate_value};
-use crate::view::stage::aria_labels::member_label;
-use crate::view::stage::geometry::{
+use quorum_view::commands::CommandTarget;
+use quorum_view::playground::CLUSTER_SIZES;
+use quorum_view::replication::{display_width, truncate, truncate_key, truncate_value};
+use quorum_view::stage::aria_labels::member_label;
+use quorum_view::stage::geometry::{
     LabelPlace, MemberPlace, StageLayout, format_coord, svg_translate,
 };
-use crate::view::stage::side_letters::letter_badge;
-use crate::view::{MemberView, RoleView};
-use crate::words::tr;
+use quorum_view::stage::side_letters::letter_badge;
+use quorum_view::{MemberView, RoleView};
+use quorum_words::tr;
 use yew::prelude::*;
 
 /// The radius below which the power buttons of a large cluster would hide its members, in pixels. The card still has *Crash*.

@@ -2,11 +2,11 @@
 //! logged but not yet applied, and a *stale* badge if the member is out of date.
 
 use crate::ui::components::{term_style, view_centred_rect};
-use crate::view::replication::{MemberValue, display_width, truncate, truncate_value};
-use crate::view::stage::geometry::{
+use quorum_view::replication::{MemberValue, display_width, truncate, truncate_value};
+use quorum_view::stage::geometry::{
     LabelPlace, MemberPlace, Point, StageLayout, format_coord, svg_translate,
 };
-use crate::words::tr;
+use quorum_words::tr;
 use yew::prelude::*;
 
 /// The maximum display width of an unapplied value, which is in a member's log but not yet in its store.

@@ -4,14 +4,14 @@ use super::StageProps;
 use super::label_schedule::LabelSchedule;
 use super::messages::{LostMessageProps, MessageProps};
 use super::positions::Positions;
-use crate::base::SharedSort;
-use crate::sim::SimTime;
 use crate::ui::scheduler::{MessagePath, Shared, keyed_memo};
-use crate::view::commands::CommandTarget;
-use crate::view::replication::display_width;
-use crate::view::stage::geometry::{Point, Rect};
-use crate::view::stage::message_placement::{RestingMessage, place_resting_messages};
-use crate::view::{FlightView, MessageShape};
+use quorum_base::SharedSort;
+use quorum_sim::SimTime;
+use quorum_view::commands::CommandTarget;
+use quorum_view::replication::display_width;
+use quorum_view::stage::geometry::{Point, Rect};
+use quorum_view::stage::message_placement::{RestingMessage, place_resting_messages};
+use quorum_view::{FlightView, MessageShape};
 use yew::prelude::*;
 
 /// The minimum height of a stage on which highlighted messages have their labels along the whole path.

@@ -3,15 +3,15 @@
 use crate::ui::components::{on_activation_key, term_style};
 use crate::ui::player::{Navigation, dispatcher};
 use crate::ui::scheduler::{Memo, MessagePath, MotionKind, Shared, view_animated};
-use crate::view::commands::CommandTarget;
-use crate::view::replication::display_width;
-use crate::view::stage::aria_labels::lost_message_label;
-use crate::view::stage::geometry::{
+use quorum_view::commands::CommandTarget;
+use quorum_view::replication::display_width;
+use quorum_view::stage::aria_labels::lost_message_label;
+use quorum_view::stage::geometry::{
     LABEL_OFFSET_PX, LabelSide, MemberMetrics, Point, StageMarker, flight_fraction, format_coord,
     svg_translate,
 };
-use crate::view::stage::message_placement::UNLABELLED_SIZE;
-use crate::view::{FlightView, LossView, MessageShape, Names};
+use quorum_view::stage::message_placement::UNLABELLED_SIZE;
+use quorum_view::{FlightView, LossView, MessageShape, Names};
 use yew::prelude::*;
 
 /// Props of a message in flight, drawn as a solid card (request), a hollow pill (reply) or a dot (no label).

@@ -1,6 +1,6 @@
 //! The stage (SVG cluster diagram): the members in a ring, the clients outside it, and the messages between them.
 //!
-//! Geometry comes from [`crate::view::stage`], and the cluster's current state from `Player::frame`. `diagram` is the
+//! Geometry comes from [`quorum_view::stage`], and the cluster's current state from `Player::frame`. `diagram` is the
 //! Yew component that assembles the members, links, clients, messages and Kubernetes demo. `gesture` interprets drags
 //! and clicks. Units are CSS pixels, since the SVG has the size of its container.
 
@@ -24,27 +24,27 @@ mod shortcuts;
 #[cfg(test)]
 mod tests;
 
-use crate::cluster::{Action, ActionError, ClientId};
-use crate::raft::NodeId;
-use crate::sim::SimTime;
 use crate::ui::player::{
     Chunk, Effect, Highlights, Permission, Player, Policy, Selection, SharedFrame, StageCorners,
     Tool, ViewId,
 };
 use crate::ui::scheduler::{FrozenAt, Shared};
-use crate::view::ClientView;
-use crate::view::commands::{CommandTarget, move_member_action};
-use crate::view::image_export::animation::MessageMotion;
-use crate::view::kubernetes::KubernetesView;
-use crate::view::playground::CLIENT_IDS;
-use crate::view::replication::ReplicationView;
-use crate::view::request_form::RequestRow;
-use crate::view::stage::geometry::format_coord;
-use crate::view::stage::partition_lines::groups_after_drag;
-use crate::view::stage::side_letters::side_letters;
 pub(crate) use base_layout::layout_members;
 use diagram::StageDiagram;
 pub(crate) use diagram::zoom_for_size;
+use quorum_cluster::{Action, ActionError, ClientId};
+use quorum_raft::NodeId;
+use quorum_sharing::image_export::animation::MessageMotion;
+use quorum_sim::SimTime;
+use quorum_view::ClientView;
+use quorum_view::commands::{CommandTarget, move_member_action};
+use quorum_view::kubernetes::KubernetesView;
+use quorum_view::playground::CLIENT_IDS;
+use quorum_view::replication::ReplicationView;
+use quorum_view::request_form::RequestRow;
+use quorum_view::stage::geometry::format_coord;
+use quorum_view::stage::partition_lines::groups_after_drag;
+use quorum_view::stage::side_letters::side_letters;
 use yew::prelude::*;
 
 #[derive(Clone, PartialEq, Debug)]

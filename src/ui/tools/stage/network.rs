@@ -2,16 +2,16 @@
 
 use super::Message;
 use super::positions::{DEFAULT_CUT_FRACTION, Positions};
-use crate::cluster::Address;
-use crate::raft::NodeId;
 use crate::ui::browser::focus;
 use crate::ui::player::{Highlights, dispatcher};
 use crate::ui::scheduler::{Memo, Shared};
-use crate::view::commands::CommandTarget;
-use crate::view::stage::geometry::{Point, format_coord, svg_translate, wavy_line_path};
-use crate::view::stage::partition_lines::{self, Cut, polyline};
-use crate::view::{LinkView, Names};
-use crate::words::tr;
+use quorum_cluster::Address;
+use quorum_raft::NodeId;
+use quorum_view::commands::CommandTarget;
+use quorum_view::stage::geometry::{Point, format_coord, svg_translate, wavy_line_path};
+use quorum_view::stage::partition_lines::{self, Cut, polyline};
+use quorum_view::{LinkView, Names};
+use quorum_words::tr;
 use yew::prelude::*;
 
 /// The maximum number of faulty links that get text labels. If there are more, none is labelled.

@@ -1,12 +1,12 @@
 //! The background tint, the label and the letter of each side of a network partition.
 
 use super::positions::Positions;
-use crate::raft::NodeId;
 use crate::ui::components::view_centred_rect;
-use crate::view::replication::PartitionSide;
-use crate::view::stage::geometry::{Point, format_coord, svg_translate};
-use crate::view::stage::partition_areas::PartitionArea;
-use crate::view::stage::partition_lines::polyline;
+use quorum_raft::NodeId;
+use quorum_view::replication::PartitionSide;
+use quorum_view::stage::geometry::{Point, format_coord, svg_translate};
+use quorum_view::stage::partition_areas::PartitionArea;
+use quorum_view::stage::partition_lines::polyline;
 use yew::prelude::*;
 
 /// The members of each side, and the sides' letters.

@@ -2,15 +2,15 @@
 
 use super::StageProps;
 use super::base_layout::{BaseLayout, LayoutInputs};
-use crate::cluster::Address;
-use crate::raft::NodeId;
 use crate::ui::scheduler::{MessagePath, Shared};
-use crate::view::commands::CommandTarget;
-use crate::view::replication::display_width;
-use crate::view::stage::geometry::{LabelPlace, Point, Rect, distance_to_segment, message_path};
-use crate::view::stage::partition_areas::{self, ClientCardSize};
-use crate::view::stage::partition_lines::{self, Cut};
-use crate::view::{FlightView, LinkView};
+use quorum_cluster::Address;
+use quorum_raft::NodeId;
+use quorum_view::commands::CommandTarget;
+use quorum_view::replication::display_width;
+use quorum_view::stage::geometry::{LabelPlace, Point, Rect, distance_to_segment, message_path};
+use quorum_view::stage::partition_areas::{self, ClientCardSize};
+use quorum_view::stage::partition_lines::{self, Cut};
+use quorum_view::{FlightView, LinkView};
 use std::ops::Deref;
 use std::rc::Rc;
 

@@ -2,12 +2,12 @@
 
 use crate::ui::components::term_style;
 use crate::ui::scheduler::{Memo, Shared};
-use crate::view::replication::{MeterState, QuorumMeter, Tally, truncate_value};
-use crate::view::stage::geometry::{Point, QuorumMeterSize, format_coord, svg_translate};
-use crate::view::stage::meter_size::MAX_CANDIDATE_ROWS;
-use crate::view::stage::partition_areas::PartitionLayout;
-use crate::view::{Names, TextSpan};
-use crate::words::tr;
+use quorum_view::replication::{MeterState, QuorumMeter, Tally, truncate_value};
+use quorum_view::stage::geometry::{Point, QuorumMeterSize, format_coord, svg_translate};
+use quorum_view::stage::meter_size::MAX_CANDIDATE_ROWS;
+use quorum_view::stage::partition_areas::PartitionLayout;
+use quorum_view::{Names, TextSpan};
+use quorum_words::tr;
 use yew::prelude::*;
 
 /// The maximum width, in character columns, of the written value in the heading of a write's acknowledgement counter.

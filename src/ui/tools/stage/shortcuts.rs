@@ -1,10 +1,10 @@
 //! The stage's keyboard shortcuts, which cycle the selection through messages and links.
 
-use crate::base::SharedSort;
-use crate::cluster::Address;
-use crate::sim::FlightId;
 use crate::ui::player::Player;
-use crate::view::commands::CommandTarget;
+use quorum_base::SharedSort;
+use quorum_cluster::Address;
+use quorum_sim::FlightId;
+use quorum_view::commands::CommandTarget;
 
 /// Returns the in-flight message sent after the selected message, wrapping around to the first.
 pub fn next_message(player: &Player) -> Option<CommandTarget> {

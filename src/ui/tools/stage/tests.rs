@@ -1,11 +1,11 @@
 //! Tests of the stage's message handling, without a browser.
 
 use super::*;
-use crate::cluster::{Address, WorldOptions};
-use crate::timeline::Session;
 use crate::ui::player::PlayerMessage;
-use crate::view::RoleView;
-use crate::view::commands::{Command, Direction};
+use quorum_cluster::{Address, WorldOptions};
+use quorum_timeline::Session;
+use quorum_view::RoleView;
+use quorum_view::commands::{Command, Direction};
 
 struct Fixture {
     player: Player,

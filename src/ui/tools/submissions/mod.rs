@@ -7,12 +7,12 @@ mod table;
 
 pub use page::view;
 
-use crate::timeline::MAX_TEXT;
 use crate::ui::browser::read_text_file;
 use crate::ui::player::{Effect, Player, Tool, dispatcher};
-use crate::view::lesson::source_urls;
-use crate::view::submissions::{GradeTable, Gradebook, build_grade_tables, has_submissions};
-use crate::words::tr;
+use quorum_homework_view::{GradeTable, Gradebook, build_grade_tables, has_submissions};
+use quorum_lesson_view::source_urls;
+use quorum_timeline::MAX_TEXT;
+use quorum_words::tr;
 use web_sys::File;
 
 #[derive(Clone, PartialEq, Debug)]

@@ -4,7 +4,7 @@ use super::playback_dialog::view_playback;
 use super::table::view_table;
 use super::{Message, State, read_files};
 use crate::ui::components::{file_button, on_input};
-use crate::words::tr;
+use quorum_words::tr;
 use yew::prelude::*;
 
 pub fn view(state: &State) -> Html {

@@ -6,8 +6,8 @@ use crate::ui::browser::base_url;
 use crate::ui::components::{Dialog, close_button};
 use crate::ui::player::dispatcher;
 use crate::ui::router::{Location, Parameter, RouteId};
-use crate::view::submissions::{GradeTable, TaskGrade};
-use crate::words::{language, tr};
+use quorum_homework_view::{GradeTable, TaskGrade};
+use quorum_words::{language, tr};
 use yew::prelude::*;
 
 pub fn view_playback(tables: &[GradeTable], position: CellPosition) -> Option<Html> {

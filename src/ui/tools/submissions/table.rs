@@ -4,9 +4,9 @@ use super::{CellPosition, Message};
 use crate::ui::browser::copy_field;
 use crate::ui::components::{copy_status_text, on_click};
 use crate::ui::player::dispatcher;
-use crate::view::Wording;
-use crate::view::submissions::{Cell, Column, GradeTable, StudentRow, TaskGrade, to_tsv};
-use crate::words::tr;
+use quorum_homework_view::{Cell, Column, GradeTable, StudentRow, TaskGrade, to_tsv};
+use quorum_view::Wording;
+use quorum_words::tr;
 use yew::prelude::*;
 
 /// Renders the grade table at index `number`. `copied` is whether copying it to the clipboard succeeded, if tried.

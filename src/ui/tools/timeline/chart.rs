@@ -4,14 +4,14 @@ use super::layout::{MIN_LANE_HEIGHT_PX, VerticalLayout};
 use super::message::Message;
 use super::request_marks::{view_latency_axis, view_legend};
 use super::svg::TimelineSvgProps;
-use crate::sim::SimTime;
 use crate::ui::components::chart::use_gestures;
 use crate::ui::components::on_click;
 use crate::ui::player::dispatcher;
 use crate::ui::scheduler::{MotionKind, Shared, memo, view_animated};
-use crate::view::Names;
-use crate::view::timeline::{BranchView, OutageView, RequestMark, TimelineView};
-use crate::words::tr;
+use quorum_sim::SimTime;
+use quorum_view::Names;
+use quorum_view::timeline::{BranchView, OutageView, RequestMark, TimelineView};
+use quorum_words::tr;
 use yew::prelude::*;
 
 /// The number of history branches drawn below the timeline. Older ones are only listed in the branches panel.

@@ -4,7 +4,7 @@ use super::message::Message;
 use crate::ui::components::{on_click, with_glossary_tooltip};
 use crate::ui::player::{Navigation, Player, ViewId};
 use crate::ui::scheduler::{MotionKind, view_animated};
-use crate::words::{key, tr};
+use quorum_words::{key, tr};
 use yew::prelude::*;
 
 pub fn view_clock(player: &Player, branches_open: bool) -> Html {

@@ -2,10 +2,10 @@
 
 use super::message::Message;
 use super::state::State;
-use crate::timeline::StepFilter;
 use crate::ui::components::{dropdown, svg_icon_button, with_glossary_tooltip};
 use crate::ui::scheduler::{Memo, memo};
-use crate::words::{Key, key, tr};
+use quorum_timeline::StepFilter;
+use quorum_words::{Key, key, tr};
 use yew::prelude::*;
 
 /// The options of the step filter dropdown, with the message catalogue keys of their labels.

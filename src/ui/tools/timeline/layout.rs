@@ -1,7 +1,7 @@
 //! The vertical layout of the timeline chart, in pixels: request marks, plotted by latency, above the member lanes.
 
-use crate::timeline::LatencyBucket;
-use crate::view::timeline::TimelineView;
+use quorum_timeline::LatencyBucket;
+use quorum_view::timeline::TimelineView;
 
 /// The height of the request marks' area in a compact timeline chart.
 const COMPACT_MARKS_HEIGHT_PX: u32 = 40;
@@ -78,8 +78,8 @@ impl VerticalLayout {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::raft::NodeId;
-    use crate::view::timeline::LaneView;
+    use quorum_raft::NodeId;
+    use quorum_view::timeline::LaneView;
 
     #[test]
     fn request_marks_are_above_the_lanes_at_every_height() {

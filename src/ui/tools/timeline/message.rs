@@ -1,7 +1,7 @@
 //! The timeline's `Message` enum: playback, stepping, seeking, undo and zoom.
 
-use crate::timeline::{BranchId, StepFilter};
 use crate::ui::components::chart::Gesture;
+use quorum_timeline::{BranchId, StepFilter};
 
 #[derive(Clone, PartialEq, Debug)]
 pub enum Message {

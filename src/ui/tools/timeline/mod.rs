@@ -19,9 +19,9 @@ pub use history_controls::view_history_controls;
 pub use message::Message;
 pub use state::State;
 
-use crate::sim::SimTime;
 use crate::ui::player::Player;
 use chart::TimelineChart;
+use quorum_sim::SimTime;
 use yew::prelude::*;
 
 /// Renders the timeline chart: write outages, requests, a lane per member, event markers and branches.

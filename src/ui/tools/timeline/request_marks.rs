@@ -2,10 +2,10 @@
 
 use self::Symbol::{OfRequestClass, Retried};
 use super::layout::VerticalLayout;
-use crate::timeline::LatencyBucket;
-use crate::timeline::RequestClass::{self, Failed, Read, Unknown, Waiting, Write};
-use crate::view::timeline::{RequestMark, TimelineView};
-use crate::words::{Key, key, tr};
+use quorum_timeline::LatencyBucket;
+use quorum_timeline::RequestClass::{self, Failed, Read, Unknown, Waiting, Write};
+use quorum_view::timeline::{RequestMark, TimelineView};
+use quorum_words::{Key, key, tr};
 use std::fmt::Write as _;
 use yew::prelude::*;
 

@@ -2,18 +2,18 @@
 
 use super::layout::VerticalLayout;
 use super::message::Message;
-use crate::cluster::OperationId;
-use crate::sim::SimTime;
-use crate::timeline::{BranchId, Position, StepFilter};
 use crate::ui::components::TimelineViewport;
 use crate::ui::components::chart::Gesture;
 use crate::ui::player::{Chunk, Effect, Navigation, PauseReason, Permission, Player, Tool, ViewId};
 use crate::ui::scheduler::Shared;
-use crate::view::inspector::why::Topic;
-use crate::view::narrator::suits_sentence_steps;
-use crate::view::stage::geometry::Point;
-use crate::view::timeline::{self, RequestMark, TimelineView, Window, seek_target};
-use crate::words::tr;
+use quorum_cluster::OperationId;
+use quorum_sim::SimTime;
+use quorum_timeline::{BranchId, Position, StepFilter};
+use quorum_view::inspector::why::Topic;
+use quorum_view::narrator::suits_sentence_steps;
+use quorum_view::stage::geometry::Point;
+use quorum_view::timeline::{self, RequestMark, TimelineView, Window, seek_target};
+use quorum_words::tr;
 
 /// The maximum distance from the pointer at which a request mark counts as hovered, in pixels.
 const HIT_RADIUS_PX: u32 = 5;

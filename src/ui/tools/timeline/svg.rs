@@ -3,10 +3,10 @@
 
 use super::layout::VerticalLayout;
 use super::request_marks::{grid_lines_path, view_marks};
-use crate::timeline::MemberStatus;
 use crate::ui::components::term_style;
 use crate::ui::scheduler::{Memo, Shared};
-use crate::view::timeline::{RequestMark, TickKind, TimelineView};
+use quorum_timeline::MemberStatus;
+use quorum_view::timeline::{RequestMark, TickKind, TimelineView};
 use std::fmt::Write;
 use yew::prelude::*;
 

@@ -2,16 +2,16 @@
 
 use super::layout::VerticalLayout;
 use super::{Message, State};
-use crate::cluster::{Action, ClientId, Links, OperationId, Workload, WorldOptions};
-use crate::kv::Request;
-use crate::raft::NodeId;
-use crate::sim::SimTime;
-use crate::timeline::{Session, StepFilter};
 use crate::ui::components::chart::Gesture;
 use crate::ui::player::{Effect, Navigation, Player, Speed, Tool, ViewId, WhyQuery};
-use crate::view::inspector::why::Topic;
-use crate::view::stage::geometry::Point;
-use crate::view::timeline::Window;
+use quorum_cluster::{Action, ClientId, Links, OperationId, Workload, WorldOptions};
+use quorum_kv::Request;
+use quorum_raft::NodeId;
+use quorum_sim::SimTime;
+use quorum_timeline::{Session, StepFilter};
+use quorum_view::inspector::why::Topic;
+use quorum_view::stage::geometry::Point;
+use quorum_view::timeline::Window;
 
 struct Fixture {
     player: Player,

@@ -3,14 +3,14 @@
 mod page;
 mod side_by_side;
 
-use crate::cluster::WorldOptions;
-use crate::timeline::Session;
 use crate::ui::browser::WorkerPool;
 use crate::ui::player::{Effect, Navigation, Permissions, Player, RefreshFrequency, Tool, ViewId};
-use crate::view::commands::CommandTarget;
-use crate::view::what_if::{MAX_SEEDS, ViolationMoment, WhatIf};
-use crate::view::worker_tasks;
-use crate::words::tr;
+use quorum_cluster::WorldOptions;
+use quorum_timeline::Session;
+use quorum_view::commands::CommandTarget;
+use quorum_words::tr;
+use quorum_workbench::what_if::{MAX_SEEDS, ViolationMoment, WhatIf};
+use quorum_workbench::worker_tasks;
 pub use side_by_side::view_side_by_side;
 use yew::Html;
 

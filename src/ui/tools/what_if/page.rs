@@ -4,8 +4,10 @@ use super::{Message, State};
 use crate::ui::browser::base_url;
 use crate::ui::components::{AutoCopyField, button, copy_status_text, error_alert, violation_item};
 use crate::ui::player::dispatcher;
-use crate::view::what_if::{ComparisonReport, ComparisonRow, MAX_SEEDS, Metric, ViolationReport};
-use crate::words::tr;
+use quorum_words::tr;
+use quorum_workbench::what_if::{
+    ComparisonReport, ComparisonRow, MAX_SEEDS, Metric, ViolationReport,
+};
 use yew::prelude::*;
 
 pub fn view(state: &State) -> Html {

@@ -2,7 +2,7 @@
 
 use crate::ui::components::view_spans;
 use crate::ui::player::Player;
-use crate::words::tr;
+use quorum_words::tr;
 use yew::prelude::*;
 
 /// Renders two cluster diagrams side by side: the original run (`baseline`) and its rerun with changed settings

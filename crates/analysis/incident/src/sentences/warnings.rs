@@ -11,7 +11,6 @@ use quorum_words::{key, tr, tr_with};
 
 /// The localized list of an incident's warnings, errors and fatal lines.
 #[derive(Clone, PartialEq, Eq, Debug)]
-#[non_exhaustive]
 pub struct WarningList {
     pub heading: String,
     /// One entry for each distinct message, most important first.
@@ -24,7 +23,6 @@ pub struct WarningList {
 
 /// The description of the log lines that have the same message.
 #[derive(Clone, PartialEq, Eq, Debug)]
-#[non_exhaustive]
 pub struct WarningText {
     /// The first of the lines.
     pub line: LineRef,

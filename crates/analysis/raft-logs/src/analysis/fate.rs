@@ -12,7 +12,6 @@ use super::logs::{EntryId, GivenLogs, common_length};
 
 /// The future of an entry.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-#[non_exhaustive]
 pub enum EntryFate {
     /// Every future leader has the entry.
     Durable,
@@ -35,7 +34,6 @@ impl EntryFate {
 
 /// An outcome that a run can demonstrate.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-#[non_exhaustive]
 pub enum WatchGoal {
     /// The member wins the next election.
     Win(usize),

@@ -4,7 +4,6 @@ use super::logs::{GivenLogs, common_length};
 
 /// A term that has a leader.
 #[derive(Clone, PartialEq, Eq, Debug)]
-#[non_exhaustive]
 pub struct LeaderTerm {
     pub term: u8,
     pub leader: usize,
@@ -14,7 +13,6 @@ pub struct LeaderTerm {
 
 /// A run of Raft, one term at a time. Terms that aren't listed have no leader.
 #[derive(Clone, PartialEq, Eq, Debug)]
-#[non_exhaustive]
 pub struct LogHistory {
     empty: GivenLogs,
     pub(crate) terms: Vec<LeaderTerm>,

@@ -4,7 +4,6 @@ use super::logs::{EntryId, GivenLogs, common_length};
 
 /// The reason why no run ends in the given logs.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-#[non_exhaustive]
 pub enum Impossibility {
     /// The entry at `index` has a lower term than the one before it.
     DecreasingTerms { member: usize, index: usize },

@@ -5,7 +5,6 @@ use quorum_base::insertion_sort;
 /// The term and index of an entry. The order is that of the election restriction: a log whose last entry is greater is
 /// more up to date.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Debug, Default)]
-#[non_exhaustive]
 pub struct EntryId {
     pub term: u8,
     /// The position in the log, from 1.
@@ -29,7 +28,6 @@ impl EntryId {
 
 /// One log per member, as the terms of its entries.
 #[derive(Clone, PartialEq, Eq, Debug)]
-#[non_exhaustive]
 pub struct GivenLogs {
     pub(crate) rows: Vec<Vec<u8>>,
 }

@@ -20,7 +20,6 @@ const STEP_LIMIT: u32 = 20_000;
 
 /// The answer to whether some run of Raft ends in the given logs.
 #[derive(Clone, PartialEq, Eq, Debug)]
-#[non_exhaustive]
 pub enum Feasibility {
     Possible(LogHistory),
     Impossible(Impossibility),

@@ -6,7 +6,6 @@ use super::search::Feasibility;
 
 /// The feasibility of given logs, with all direct defects and the conditions under which it changes.
 #[derive(Clone, PartialEq, Eq, Debug)]
-#[non_exhaustive]
 pub struct LogVerdict {
     pub feasibility: Feasibility,
     /// The reasons why the logs are impossible. Empty if they aren't.

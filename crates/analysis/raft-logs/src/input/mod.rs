@@ -26,7 +26,6 @@ const MAX_QUOTED_CHARS: usize = 24;
 
 /// Parsed logs.
 #[derive(Clone, PartialEq, Eq, Debug)]
-#[non_exhaustive]
 pub struct LogInput {
     /// The logs. If a header row starts after index 1, they begin with assumed entries that all members share.
     pub logs: GivenLogs,
@@ -35,13 +34,10 @@ pub struct LogInput {
     /// A note that says how a doubtful line was read.
     pub warning: Option<String>,
     /// The user's names and indexes.
-    #[doc(hidden)]
     pub notation: Notation,
     /// Sentences that say how a header row, pairs, numbered entries and remarks were read.
-    #[doc(hidden)]
     pub notes: Vec<String>,
     /// Whether a note or the warning is about pairs, or about terms such as `T2`.
-    #[doc(hidden)]
     pub has_entry_note: bool,
 }
 
@@ -101,7 +97,6 @@ impl LogInput {
     }
 
     /// Decides whether the logs are possible, and finds the assumptions on which that depends.
-    #[doc(hidden)]
     pub fn verdict(&self) -> LogVerdict {
         let shared = &self.logs.rows[0][..self.notation.earlier_entries()];
         LogVerdict::new(&self.logs, shared, MAX_MEMBERS)

@@ -12,7 +12,6 @@ use quorum_words::{key, tr, tr_with};
 
 /// One line of a history.
 #[derive(Clone, PartialEq, Eq, Debug)]
-#[non_exhaustive]
 pub struct HistoryLine {
     /// The term, or `None` for terms without a leader.
     pub term: Option<u8>,

@@ -9,7 +9,6 @@ pub(super) const EDITOR_NAMES: [&str; 3] = ["vi", "vim", "nano"];
 
 /// A text file that `vi` or `nano` has opened.
 #[derive(Clone, PartialEq, Eq, Debug)]
-#[non_exhaustive]
 pub struct EditedFile {
     /// The absolute path.
     pub path: String,

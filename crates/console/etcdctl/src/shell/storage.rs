@@ -15,7 +15,6 @@ impl_struct_codec! { StoredShell { files, history } }
 
 impl Shell {
     /// Encodes the files and the history. The text is empty if there are none.
-    #[doc(hidden)]
     pub fn encode_files(&self) -> String {
         let (files, history) = (self.env.stored_files(), self.history.clone());
         if files.is_empty() && history.is_empty() {
@@ -25,7 +24,6 @@ impl Shell {
     }
 
     /// Adds the files of [`Shell::encode_files`], and takes its history. An empty or damaged text changes nothing.
-    #[doc(hidden)]
     pub fn restore_files(&mut self, text: &str) {
         let bytes = Base64UrlUnpadded::decode_vec(text).unwrap_or_default();
         if let Ok(StoredShell { files, history }) = codec::decode(&bytes) {

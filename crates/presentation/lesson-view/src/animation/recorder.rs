@@ -8,7 +8,7 @@ use quorum_lessons::{Lesson, play};
 use quorum_script::Failure;
 use quorum_sim::{FlightId, SimTime};
 use quorum_timeline::{Position, Saved, Session};
-use quorum_view::internal::flight_view;
+use quorum_view::flights::flight_view;
 use quorum_view::{FlightView, Names, frame};
 use std::collections::BTreeSet;
 

@@ -6,7 +6,6 @@ use quorum_words::tr;
 use std::collections::BTreeMap;
 
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-#[non_exhaustive]
 pub enum FaqRole {
     Leader,
     StaleLeader,
@@ -30,7 +29,6 @@ impl FaqRole {
 }
 
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-#[non_exhaustive]
 pub enum NonCrashFault {
     Paused,
     ExpiredCertificate,
@@ -38,7 +36,6 @@ pub enum NonCrashFault {
 }
 
 #[derive(Clone, PartialEq, Eq, Debug)]
-#[non_exhaustive]
 pub struct FaqMember {
     pub role: FaqRole,
     pub term: u64,
@@ -84,7 +81,6 @@ impl FaqMember {
 }
 
 #[derive(Clone, Default, PartialEq, Eq, Debug)]
-#[non_exhaustive]
 pub enum ClientOutcome {
     #[default]
     Pending,
@@ -96,7 +92,6 @@ pub enum ClientOutcome {
 }
 
 #[derive(Clone, Default, Debug)]
-#[non_exhaustive]
 pub struct FaqClient {
     pub member: u64,
     pub command: String,
@@ -106,7 +101,6 @@ pub struct FaqClient {
 }
 
 #[derive(Clone, Default, Debug)]
-#[non_exhaustive]
 pub struct ClusterState {
     pub members: BTreeMap<u64, FaqMember>,
     /// The sides of the partition, or one side with all members.
@@ -178,7 +172,6 @@ pub(super) enum Change {
 }
 
 #[derive(Clone, Debug)]
-#[non_exhaustive]
 pub struct FaqMessage {
     pub from: Address,
     pub to: Address,
@@ -197,7 +190,6 @@ pub(super) enum Event {
 }
 
 #[derive(Debug)]
-#[non_exhaustive]
 pub enum KeyframeContent {
     /// The cluster's state after a change.
     State(ClusterState),
@@ -206,7 +198,6 @@ pub enum KeyframeContent {
 }
 
 #[derive(Debug)]
-#[non_exhaustive]
 pub struct Keyframe {
     /// The time since the start of the scene.
     pub at_ms: u64,
@@ -215,7 +206,6 @@ pub struct Keyframe {
 
 /// The animation of one scripted step.
 #[derive(Debug)]
-#[non_exhaustive]
 pub struct FaqScene {
     /// The keyframes in time order, starting with the state at 0 ms.
     pub keyframes: Vec<Keyframe>,

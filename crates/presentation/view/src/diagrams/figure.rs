@@ -5,7 +5,6 @@ use crate::text::text_layout::{LINE_HEIGHT_EM, StyledText};
 
 /// The place of a label in its area, along one axis.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-#[non_exhaustive]
 pub enum Align {
     Start,
     Middle,
@@ -21,7 +20,6 @@ impl Align {
 
 /// Text that is broken into lines.
 #[derive(Clone, PartialEq, Debug)]
-#[non_exhaustive]
 pub struct Label {
     pub lines: Vec<StyledText>,
     /// An upper estimate of the area that the lines cover.

@@ -19,7 +19,6 @@ const COLUMN_WIDTHS: [f64; 3] = [62.0, 54.0, 68.0];
 
 /// The quorum arithmetic of one cluster size.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-#[non_exhaustive]
 pub struct QuorumSize {
     /// The number of voters.
     pub members: usize,
@@ -40,7 +39,6 @@ impl QuorumSize {
 }
 
 #[derive(Clone, PartialEq, Debug)]
-#[non_exhaustive]
 pub struct QuorumRow {
     pub size: QuorumSize,
     pub is_current: bool,
@@ -57,7 +55,6 @@ pub struct QuorumRow {
 
 /// The laid-out table. It is drawn at `scale` times its size.
 #[derive(Clone, PartialEq, Debug)]
-#[non_exhaustive]
 pub struct QuorumTable {
     pub size: (f64, f64),
     pub scale: f64,

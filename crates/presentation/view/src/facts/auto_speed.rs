@@ -14,14 +14,12 @@ use quorum_sim::SimTime;
 use quorum_timeline::{MarkerKind, MemberStatus, Session};
 
 /// The wall-clock time for which playback holds still after a commit or an election win.
-#[doc(hidden)]
 pub const KEY_EVENT_PAUSE_US: u64 = 800_000;
 /// The maximum number of simulation steps that [`next_speed_change_time`] looks ahead.
 const LOOK_AHEAD_STEPS: u64 = 400;
 
 /// A playback speed that the automatic speed control can choose.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Default)]
-#[non_exhaustive]
 pub enum SpeedLevel {
     /// The slowest speed, used while a request, a replication message, a vote or a disk write is in flight.
     SlowMotion,
@@ -59,7 +57,6 @@ impl SpeedLevel {
 
 /// The parts of the cluster's state that determine the playback speed.
 #[derive(Clone, PartialEq, Eq, Debug)]
-#[non_exhaustive]
 pub struct SpeedInputs {
     speed: SpeedLevel,
     /// The term and the commit index of each leader.
@@ -77,7 +74,6 @@ impl SpeedInputs {
     }
 
     /// Does the same as [`Self::from_session`], for a run that may be a scenario with steps that show heartbeats.
-    #[doc(hidden)]
     pub fn in_scenario(session: &Session, steps: Option<&HeartbeatSteps>) -> SpeedInputs {
         let world = session.world();
         let heartbeats_until = steps
@@ -102,7 +98,6 @@ impl SpeedInputs {
     }
 
     /// Does the same as [`next_speed_change_time`]. The inputs must be those of `session`.
-    #[doc(hidden)]
     pub fn next_change_time(&self, session: &Session, us: u64) -> Option<SimTime> {
         if is_under_steady_load(session) {
             return None;
@@ -164,7 +159,7 @@ fn leaders(world: &World) -> impl Iterator<Item = &Node> {
     running_nodes(world).filter(|node| node.role() == Role::Leader)
 }
 
-pub(crate) fn has_workload(world: &World) -> bool {
+pub fn has_workload(world: &World) -> bool {
     (0..ClientId::COUNT).any(|id| world.workload_of(ClientId(id)).is_some())
 }
 

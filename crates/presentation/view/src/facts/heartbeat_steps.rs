@@ -10,7 +10,6 @@ use std::ops::RangeInclusive;
 const SHOWN_INTERVALS: u64 = 6;
 
 #[derive(Clone, PartialEq, Eq, Debug, Default)]
-#[non_exhaustive]
 pub struct HeartbeatSteps(Vec<RangeInclusive<Position>>);
 
 impl HeartbeatSteps {

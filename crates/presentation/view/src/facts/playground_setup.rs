@@ -14,7 +14,7 @@ pub(crate) fn setup_write() -> Request {
 }
 
 /// Returns whether the playground sent a request before it opened. Recordings don't mark it, so this goes by its content.
-pub(crate) fn is_setup_write(session: &Session, operation: &Operation) -> bool {
+pub fn is_setup_write(session: &Session, operation: &Operation) -> bool {
     operation.id == OperationId(1)
         && session.seed() == SEED
         && !session.world().uses_paper_preset()

@@ -14,7 +14,6 @@ const MAX_SCAN_OPS: usize = 1_000;
 
 /// The response to a successful read of one key.
 #[derive(Clone, PartialEq, Eq, Debug)]
-#[non_exhaustive]
 pub struct ReadResult {
     /// The key's value, or `None` if the key was not found.
     pub value: Option<String>,

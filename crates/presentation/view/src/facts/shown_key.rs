@@ -14,7 +14,6 @@ const MAX_SCAN_OPS: usize = 200;
 /// The etcd key whose value is shown inside each member in the cluster diagram. It is the key that the user last wrote
 /// or selected. Until the user does either, it is the key last written by a background workload.
 #[derive(Clone, PartialEq, Eq, Debug, Default)]
-#[non_exhaustive]
 pub struct ShownKey {
     key: String,
     /// Whether the user has written or selected `key`.
@@ -46,7 +45,6 @@ impl ShownKey {
     }
 
     /// Does the same as [`ShownKey::update_with_reads`]. Before the run's first request, it shows that request's key.
-    #[doc(hidden)]
     pub fn update_from_start(&mut self, session: &Session) {
         self.follow(session, true);
         let operations = session.branch_operations().iter().take(MAX_SCAN_OPS);

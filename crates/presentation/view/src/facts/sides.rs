@@ -9,7 +9,6 @@ use quorum_words::{key, tr};
 
 /// One side of a network partition: members that can reach each other but no other member.
 #[derive(Clone, PartialEq, Eq, Debug)]
-#[non_exhaustive]
 pub struct PartitionSide {
     pub members: Vec<NodeId>,
     /// Whether the side's running voters form a quorum and can connect to each other.
@@ -24,7 +23,6 @@ pub struct PartitionSide {
 
 /// The ability of one side of a partition to commit writes.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-#[non_exhaustive]
 pub enum SideState {
     /// A write that is sent to this side now commits without an election.
     CanCommit,

@@ -13,7 +13,7 @@ use quorum_timeline::{Position, Session};
 use quorum_words::key;
 
 /// A failed health check, with its reasons as sentences.
-pub(crate) struct Rejection {
+pub struct Rejection {
     check: HealthCheck,
     /// The condition that the change has to meet.
     requirement: Vec<TextSpan>,

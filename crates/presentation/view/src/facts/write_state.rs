@@ -13,7 +13,6 @@ use quorum_timeline::{EntryOutcome, Session};
 
 /// The state of a write in the cluster. Its client may know less: see [`Response`](crate::playground::Response).
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-#[non_exhaustive]
 pub enum WriteState {
     /// The write is in flight from the client to a member, or from that member to the leader.
     Sending,
@@ -39,7 +38,6 @@ pub enum WriteState {
 
 /// The reason why a write never reached a leader's log.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-#[non_exhaustive]
 pub enum DropCause {
     /// The write was forwarded to the given leader, which was on the other side of a partition.
     CutLinkToLeader(NodeId),
@@ -54,7 +52,6 @@ pub enum DropCause {
 
 /// The colour in which a write's state is shown.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Default)]
-#[non_exhaustive]
 pub enum WriteTone {
     #[default]
     Neutral,

@@ -4,7 +4,6 @@ use crate::model::frame::{CellState, LogRow};
 
 /// A column of a table of logs: one index, or a collapsed range of them.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-#[non_exhaustive]
 pub struct Column {
     pub first: u64,
     pub last: u64,

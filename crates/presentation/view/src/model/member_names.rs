@@ -45,7 +45,6 @@ impl Names {
     }
 
     /// Returns the members' names, abbreviating those that are longer than `width` characters.
-    #[doc(hidden)]
     pub fn abbreviate_all(&self, ids: &[NodeId], width: usize) -> Vec<String> {
         let names: Vec<String> = ids.iter().map(|id| self.member(*id)).collect();
         let long = names.iter().filter(|name| !fits_width(name, width));

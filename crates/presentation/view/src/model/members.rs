@@ -27,7 +27,7 @@ pub(crate) fn last_index(member: &Member) -> Index {
 }
 
 /// Returns the Raft nodes of all running members, including paused ones.
-pub(crate) fn running_nodes(world: &World) -> impl Iterator<Item = &Node> {
+pub fn running_nodes(world: &World) -> impl Iterator<Item = &Node> {
     world.members().filter_map(Member::server).map(Server::node)
 }
 
@@ -43,7 +43,7 @@ pub(crate) fn main_cluster_leader(world: &World) -> Option<&Member> {
 }
 
 /// Returns the Raft node of [`main_cluster_leader`].
-pub(crate) fn leader_node(world: &World) -> Option<&Node> {
+pub fn leader_node(world: &World) -> Option<&Node> {
     Some(main_cluster_leader(world)?.server()?.node())
 }
 
@@ -87,7 +87,7 @@ pub(crate) fn next_to_time_out(world: &World) -> Option<(NodeId, u64)> {
     timers.min().map(|(_, id, ticks)| (id, ticks))
 }
 
-pub(crate) fn is_running_unpaused(member: &Member) -> bool {
+pub fn is_running_unpaused(member: &Member) -> bool {
     member.server().is_some() && !member.settings().paused
 }
 
@@ -122,12 +122,12 @@ pub(crate) fn persisted_index(member: &Member) -> Index {
 }
 
 /// Returns all voting members, including those that are down or were never started.
-pub(crate) fn voters(world: &World) -> Vec<NodeId> {
+pub fn voters(world: &World) -> Vec<NodeId> {
     world.conf_state().voters
 }
 
 /// Returns the connected components of the network, largest first. Only links that work in both directions count.
-pub(crate) fn connected_groups(world: &World) -> Vec<Vec<NodeId>> {
+pub fn connected_groups(world: &World) -> Vec<Vec<NodeId>> {
     let mut left: Vec<NodeId> = world.visible_members().map(Member::id).collect();
     let mut groups = Vec::new();
     while !left.is_empty() {

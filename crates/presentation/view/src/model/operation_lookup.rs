@@ -5,7 +5,7 @@ use quorum_kv::{RangeRequest, Request};
 use quorum_timeline::{Operations, Session};
 
 /// Returns the operation with the given id. Ids start at 1.
-pub(crate) fn find_operation(operations: &Operations, id: OperationId) -> Option<&Operation> {
+pub fn find_operation(operations: &Operations, id: OperationId) -> Option<&Operation> {
     operations.get(usize::try_from(id.0.checked_sub(1)?).ok()?)
 }
 

@@ -58,7 +58,7 @@ pub(crate) fn classify_vote_message(message: &Message) -> Option<(bool, bool)> {
 }
 
 /// Returns whether a message is a heartbeat that confirms no read.
-pub(crate) fn is_heartbeat(packet: &Packet) -> bool {
+pub fn is_heartbeat(packet: &Packet) -> bool {
     matches!(packet, Packet::Raft(sent) if matches!(sent.message, Message::Heartbeat { round: None, .. }))
 }
 

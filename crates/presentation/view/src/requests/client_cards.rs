@@ -25,7 +25,6 @@ const SUGGESTED_VALUES: [[&str; 6]; 2] = [
 
 /// The endpoints and input values of the playground's two clients.
 #[derive(Clone, PartialEq, Eq, Debug)]
-#[non_exhaustive]
 pub struct ClientSettings {
     endpoints: [NodeId; 2],
     /// Each client's failovers since its endpoint was chosen, as `(simulation step, previous endpoint)`.
@@ -40,7 +39,6 @@ pub struct ClientSettings {
 
 /// The view model of a playground client's card.
 #[derive(Clone, PartialEq, Eq, Debug)]
-#[non_exhaustive]
 pub struct ClientCard {
     pub id: ClientId,
     /// The member that the client is connected to.
@@ -67,7 +65,6 @@ impl ClientCard {
     ///
     /// # Errors
     /// Returns a message for the user that says what to restart.
-    #[doc(hidden)]
     pub fn check_endpoint(&self, world: &World) -> Result<(), String> {
         if is_running(world, self.via) {
             Ok(())
@@ -137,7 +134,6 @@ impl ClientSettings {
     }
 
     /// Replaces the text in a client's value field with the next suggestion.
-    #[doc(hidden)]
     pub fn clear_value(&mut self, client: ClientId) {
         self.typed_values[client_index(client)] = None;
     }
@@ -173,7 +169,6 @@ impl ClientSettings {
     }
 
     /// Reconnects each of `clients` that is connected to a stopped member, preferably to one that no other is using.
-    #[doc(hidden)]
     pub fn fail_over_clients(&mut self, clients: &[ClientId], world: &World) {
         for &client in clients {
             let (index, from) = (client_index(client), self.endpoint(client));
@@ -241,7 +236,6 @@ impl ClientCommand {
     ///
     /// # Errors
     /// Returns a message for the user if the key or the value is empty or too long.
-    #[doc(hidden)]
     pub fn to_request(self, key: &str, value: &str, letter: char) -> Result<Request, String> {
         // A phone's keyboard adds a space after a word, which would make a second key that looks like the first.
         let key = key.trim().to_owned();

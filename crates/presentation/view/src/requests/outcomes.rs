@@ -14,7 +14,6 @@ pub(crate) const MAX_LISTED_REQUESTS: usize = 100;
 /// Computes the states of client writes on one timeline branch. Caches the states of failed writes, because finding the
 /// cause of a failure requires scanning the trace.
 #[derive(Clone, Debug, Default)]
-#[non_exhaustive]
 pub struct WriteTracker {
     /// The writes that can never commit, as `(id, simulation step at which the failure was detected, final state)`.
     failed_writes: Vec<(OperationId, u64, WriteState)>,

@@ -12,7 +12,6 @@ use quorum_words::tr;
 
 /// A request that a playground client can send.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-#[non_exhaustive]
 pub enum ClientCommand {
     Write,
     Read,
@@ -22,7 +21,6 @@ pub enum ClientCommand {
 
 /// A client's request and its progress.
 #[derive(Clone, PartialEq, Eq, Debug)]
-#[non_exhaustive]
 pub enum RequestView {
     Write(WriteView),
     Read(ReadView),
@@ -30,7 +28,6 @@ pub enum RequestView {
 
 /// A client's read of one key.
 #[derive(Clone, PartialEq, Eq, Debug)]
-#[non_exhaustive]
 pub struct ReadView {
     pub operation: OperationId,
     pub client: ClientId,
@@ -46,7 +43,6 @@ pub struct ReadView {
 
 /// The fields that reads and writes have in common.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-#[non_exhaustive]
 pub struct RequestHeader<'a> {
     pub operation: OperationId,
     pub client: ClientId,

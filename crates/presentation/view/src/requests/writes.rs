@@ -12,7 +12,6 @@ use quorum_words::{key, tr};
 
 /// A client write and its progress, as shown in the playground's list of writes.
 #[derive(Clone, PartialEq, Eq, Debug)]
-#[non_exhaustive]
 pub struct WriteView {
     pub operation: OperationId,
     pub client: ClientId,
@@ -39,7 +38,6 @@ pub struct WriteView {
 
 /// The result of a request as its client sees it.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-#[non_exhaustive]
 pub enum Response {
     Waiting,
     /// Success, with the latency in microseconds.

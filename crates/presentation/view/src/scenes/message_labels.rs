@@ -22,7 +22,6 @@ const MAX_VALUE_WIDTH: usize = 7;
 
 /// Labels messages in flight with the values that they write to one key, instead of with their Raft message types.
 #[derive(Clone, Copy, Debug)]
-#[non_exhaustive]
 pub struct ValueLabeller<'a> {
     etcd_key: &'a str,
     should_label_routine: bool,
@@ -40,7 +39,6 @@ impl<'a> ValueLabeller<'a> {
     }
 
     /// Labels heartbeats if `is_on`, but no other routine message.
-    #[doc(hidden)]
     #[must_use]
     pub fn with_heartbeats(self, is_on: bool) -> ValueLabeller<'a> {
         ValueLabeller {

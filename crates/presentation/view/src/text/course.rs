@@ -4,7 +4,6 @@ use quorum_words::{Key, key, tr};
 
 /// A lesson of the course.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-#[non_exhaustive]
 pub struct LessonLink {
     /// The value for `?lesson=`.
     pub name: &'static str,

@@ -7,7 +7,6 @@ use quorum_words::tr;
 
 /// The description of the writes that a recovery has discarded.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-#[non_exhaustive]
 pub struct DiscardedWrites {
     /// A short label, such as `restore discarded writes`.
     pub label: &'static str,

@@ -10,7 +10,6 @@ pub const LINE_HEIGHT_EM: f64 = 1.25;
 const MIN_FONT_SIZE: f64 = 10.0;
 
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-#[non_exhaustive]
 pub enum TextStyle {
     Plain,
     Emphasis,
@@ -21,7 +20,6 @@ pub enum TextStyle {
 
 /// Text with a style for each character.
 #[derive(Clone, PartialEq, Eq, Debug, Default)]
-#[non_exhaustive]
 pub struct StyledText(Vec<(char, TextStyle)>);
 
 impl StyledText {
@@ -135,7 +133,7 @@ impl StyledText {
         }
     }
 
-    pub(crate) fn push_with_emphasis(&mut self, text: &str) {
+    pub fn push_with_emphasis(&mut self, text: &str) {
         self.push_delimited(text, "**", TextStyle::Emphasis);
     }
 
@@ -147,7 +145,7 @@ impl StyledText {
         }
     }
 
-    pub(crate) fn push(&mut self, text: &str, style: TextStyle) {
+    pub fn push(&mut self, text: &str, style: TextStyle) {
         self.0.extend(
             text.chars()
                 .map(|it| (if it.is_control() { ' ' } else { it }, style)),

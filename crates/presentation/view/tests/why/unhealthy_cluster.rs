@@ -7,7 +7,7 @@ use quorum_cluster::{
 };
 use quorum_sim::SimTime;
 use quorum_view::inspector::why::explain;
-use quorum_view::membership_change::MembershipChange;
+use quorum_workbench::membership_change::MembershipChange;
 
 const UNHEALTHY: Option<Outcome> = Some(Outcome::Failed(ClientError::UnhealthyCluster));
 const FIRST: NodeId = NodeId(1);

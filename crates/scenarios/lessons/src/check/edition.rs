@@ -8,7 +8,6 @@ use quorum_script::{Failure, StatementKind, edition_advice};
 
 /// If `lesson` has fallen back to an older edition, reports the statement that fails in the current one, and how to pin
 /// the older one. `text` is the Markdown source of `lesson`.
-#[doc(hidden)]
 pub fn lint_edition_fallback(lesson: &Lesson, text: &str) -> Vec<Lint> {
     let Some(failure) = failure_in_current_edition(lesson, text) else {
         return Vec::new();

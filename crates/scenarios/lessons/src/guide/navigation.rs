@@ -19,7 +19,6 @@ impl Guide {
     }
 
     /// Returns whether the forward button starts one of the step's script blocks.
-    #[doc(hidden)]
     pub fn next_plays_script(&self) -> bool {
         let played = self.played_step();
         match self.phase {

@@ -27,7 +27,6 @@ impl Guide {
     }
 
     /// Returns the 0-based indices of the steps whose task is a puzzle.
-    #[doc(hidden)]
     pub fn puzzle_steps(&self) -> impl Iterator<Item = usize> {
         let steps = self.step_extras.iter().enumerate();
         steps.filter_map(|(step, extras)| extras.puzzle.as_ref().map(|_| step))

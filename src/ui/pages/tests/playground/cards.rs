@@ -2,7 +2,7 @@
 
 use super::*;
 use crate::ui::tools::cards::Message as Card;
-use crate::view::inspector::cards::{MemberCard, MessageCard};
+use quorum_view::inspector::cards::{MemberCard, MessageCard};
 
 const BUTTONS: &str = ".card-actions button";
 
@@ -142,7 +142,7 @@ fn each_message_card_names_both_ends_and_has_a_sentence_for_its_kind() {
             let card = MessageCard::new(session, id).unwrap();
             let name = |end| {
                 card.sentence
-                    .find(&crate::view::Names::default().address_name(end))
+                    .find(&quorum_view::Names::default().address_name(end))
                     .unwrap()
             };
             assert!(name(card.message.from) < name(card.message.to));

@@ -123,7 +123,7 @@ fn value_with_an_equals_sign_is_never_shown_as_another_key() {
 fn two_hundred_keys_are_counted_in_the_members_and_their_cards() {
     let mut page = Page::new_playground(false, true);
     for key in 1..200 {
-        let request = crate::kv::Request::put(format!("k{key}"), "v");
+        let request = quorum_kv::Request::put(format!("k{key}"), "v");
         page.player
             .session
             .act(Action::Request {

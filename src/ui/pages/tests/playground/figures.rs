@@ -1,9 +1,9 @@
 //! Tests of the *States* view, the quorum table, and a scenario's `view` and `hide controls` lines.
 
 use super::*;
-use crate::script::BlockView;
 use crate::ui::tools::figures;
 use crate::ui::tools::scenario_bar::Message as Bar;
+use quorum_script::BlockView;
 
 const SCRIPT: &str = "start 3 members\nelect infra1\n# Ring\nput a 1\n# States\nview states\ncrash infra1\nwait until leader\n\
     # Still states\nrestart infra1\n# Sequence\nview sequence\nput a 2\n# Table\nview quorum";
@@ -165,7 +165,7 @@ fn scenario_shows_no_term_ahead_of_the_playhead_and_does_not_seek_into_its_setup
     let mut tab = open("&view=states", SCRIPT);
     assert_eq!(tab.dom().texts(".term-title"), ["term 1"]);
     let start = tab.player.session.position();
-    tab.send(figures::Message::Seek(crate::timeline::Position::START, 10));
+    tab.send(figures::Message::Seek(quorum_timeline::Position::START, 10));
     assert_eq!(tab.player.session.position(), start);
 }
 
@@ -221,5 +221,5 @@ fn lessons_show_the_figures_in_the_rings_place() {
             );
         }
     }
-    crate::words::set_language(Language::English);
+    quorum_words::set_language(Language::English);
 }

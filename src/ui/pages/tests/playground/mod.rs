@@ -12,11 +12,11 @@ mod scenarios;
 
 use super::super::button_message;
 use super::*;
-use crate::cluster::{Action, ClientId};
 use crate::ui::player::{Chunk, PlaybackHold};
 use crate::ui::tools::playground::Message as Play;
-use crate::view::narrator::narrate;
-use crate::view::playground::{CLIENT_IDS, ClientCommand};
+use quorum_cluster::{Action, ClientId};
+use quorum_view::narrator::narrate;
+use quorum_view::playground::{CLIENT_IDS, ClientCommand};
 
 const B: ClientId = CLIENT_IDS[1];
 const FRAME_US: u64 = 20_000;

@@ -17,7 +17,7 @@ fn timers_race_for_several_seconds_before_the_first_election() {
     let seconds = visit.wait_for(STATUS_LINE, "S3 is a candidate in term 1");
     assert!((3.0..8.0).contains(&seconds), "{seconds}");
     visit.wait_for(STATUS_LINE, "leader of term 1");
-    assert!(crate::view::playground::supports_session(
+    assert!(quorum_view::playground::supports_session(
         &visit.page.player.session
     ));
     for button in ["more", "fewer"] {

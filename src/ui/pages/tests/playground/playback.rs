@@ -1,7 +1,7 @@
 //! Tests of pausing, stepping, the rewind slider and *Undo*.
 
 use super::*;
-use crate::view::playground::EventTrack;
+use quorum_view::playground::EventTrack;
 
 #[test]
 fn actions_in_a_pause_show_at_once_and_wait_for_play() {

@@ -26,7 +26,7 @@ fn restored_run_has_its_playhead_clients_pause_and_prompt() {
         page.send(Client::Send(A, ClientCommand::Write));
         page.send(PlayerMessage::SetSpeed(Some(Speed::from_index(2))));
         page.advance(60_000_000);
-        page.send(Play::Seek(crate::sim::SimTime(5_000_000)));
+        page.send(Play::Seek(quorum_sim::SimTime(5_000_000)));
         let (run, state) = page.run_encoder().encode(None);
         let again = restored(run, state);
         assert_eq!(
@@ -59,7 +59,7 @@ fn damaged_state_keeps_the_run_and_a_damaged_run_is_reported() {
 
 #[test]
 fn any_sequence_of_controls_gives_a_run_that_is_restored_exactly() {
-    use crate::view::playground::experiments::EXPERIMENTS;
+    use quorum_view::playground::experiments::EXPERIMENTS;
     let buttons = [
         "write-a",
         "write-b",
@@ -85,7 +85,7 @@ fn any_sequence_of_controls_gives_a_run_that_is_restored_exactly() {
             let (member, peer) = (NodeId(1 + below(4)), NodeId(1 + below(4)));
             let end_us = page.player.session.end().time.0;
             match below(16) {
-                0 => page.send(Play::Seek(crate::sim::SimTime(
+                0 => page.send(Play::Seek(quorum_sim::SimTime(
                     below(2) * below(end_us + 1),
                 ))),
                 1 => page.send(Play::Undo),

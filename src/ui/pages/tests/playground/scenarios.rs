@@ -5,7 +5,7 @@ use crate::ui::browser::HostCall;
 use crate::ui::pages::ReportedState;
 use crate::ui::player::Tool as _;
 use crate::ui::tools::scenario_bar::Message as Bar;
-use crate::view::scenarios::EXAMPLES;
+use quorum_view::scenarios::EXAMPLES;
 
 const CAPTION: &str = ".pg-scenario p";
 const BUTTON: &str = "#scenario-next";
@@ -350,7 +350,7 @@ fn only_a_scenarios_run_ends_the_tour() {
             .suggested_button(&page.player)
             .is_some()
     );
-    let run = crate::view::scenarios::CaptionedRun::built_in("figure-7");
+    let run = quorum_view::scenarios::CaptionedRun::built_in("figure-7");
     page.player.script = run.ok().map(|run| run.usage);
     page.tools.playground.start_run(&page.player);
     page.player.script = None;

@@ -5,9 +5,9 @@ use super::labels::{
     describe_difference, describe_key_state, difference_symbol, value_format_label,
 };
 use crate::ui::components::{name_value_row, on_click};
-use crate::view::Names;
-use crate::view::inspector::keys::{DifferenceCause, FormattedValue, KeyDetails, KeyState};
-use crate::words::tr;
+use quorum_view::Names;
+use quorum_view::inspector::keys::{DifferenceCause, FormattedValue, KeyDetails, KeyState};
+use quorum_words::tr;
 use yew::prelude::*;
 
 pub fn view_details(page: &KeyDetails, names: &Names) -> Html {

@@ -1,8 +1,8 @@
 //! Labels and symbols for the state of a key on a member.
 
-use crate::view::Names;
-use crate::view::inspector::keys::{DifferenceCause, DifferingReplica, KeyState, ValueFormat};
-use crate::words::{key, tr, tr_with};
+use quorum_view::Names;
+use quorum_view::inspector::keys::{DifferenceCause, DifferingReplica, KeyState, ValueFormat};
+use quorum_words::{key, tr, tr_with};
 
 /// Returns the symbol that marks another member's copy of a key as older, newer or conflicting.
 pub fn difference_symbol(lag: DifferenceCause) -> &'static str {

@@ -6,9 +6,9 @@ use crate::ui::browser;
 use crate::ui::components::on_click;
 use crate::ui::player::dispatcher;
 use crate::ui::scheduler::Shared;
-use crate::view::Names;
-use crate::view::inspector::keys::{DifferenceCause, DifferingReplica, KeyRow, KeyState, KeysView};
-use crate::words::tr;
+use quorum_view::Names;
+use quorum_view::inspector::keys::{DifferenceCause, DifferingReplica, KeyRow, KeyState, KeysView};
+use quorum_words::tr;
 use web_sys::Element;
 use yew::prelude::*;
 

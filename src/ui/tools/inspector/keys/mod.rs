@@ -8,14 +8,14 @@ mod panel;
 #[cfg(test)]
 mod tests;
 
-use crate::raft::NodeId;
-use crate::timeline::BranchId;
 use crate::ui::player::Player;
 use crate::ui::scheduler::Shared;
-use crate::view::inspector::keys::{Filter, KeyQuery, KeysView, keys_view, matching_keys};
 use bytes::Bytes;
 use list::ScrollRequest;
 pub use panel::view_panel;
+use quorum_raft::NodeId;
+use quorum_timeline::BranchId;
+use quorum_view::inspector::keys::{Filter, KeyQuery, KeysView, keys_view, matching_keys};
 
 /// The number of extra rows rendered above and below the visible part of the key list.
 const OVERSCAN_ROWS: usize = 8;

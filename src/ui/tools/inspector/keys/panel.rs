@@ -5,9 +5,9 @@ use super::list::KeyList;
 use super::{Message, State};
 use crate::ui::components::{dropdown, on_input, term_style};
 use crate::ui::scheduler::Shared;
-use crate::view::Names;
-use crate::view::inspector::keys::{Filter, KeysView, LeaseView, StoreView};
-use crate::words::{Key, key, tr, tr_with};
+use quorum_view::Names;
+use quorum_view::inspector::keys::{Filter, KeysView, LeaseView, StoreView};
+use quorum_words::{Key, key, tr, tr_with};
 use yew::prelude::*;
 
 /// The options of the filter dropdown, with their labels.

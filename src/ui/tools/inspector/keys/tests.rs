@@ -2,8 +2,8 @@
 
 use super::super::test_support::{advance, player_with_keys};
 use super::*;
-use crate::sim::SimTime;
-use crate::view::commands::CommandTarget;
+use quorum_sim::SimTime;
+use quorum_view::commands::CommandTarget;
 
 /// Sends a message and returns the refreshed view model.
 fn send(state: &mut State, message: Message, player: &Player) -> Shared<KeysView> {

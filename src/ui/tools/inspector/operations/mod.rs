@@ -6,19 +6,19 @@ mod panel;
 #[cfg(test)]
 mod tests;
 
-use crate::cluster::OperationId;
-use crate::sim::SimTime;
-use crate::timeline::{BranchId, Position};
 use crate::ui::components::chart::{ChartViewport, Gesture, GestureResult, HIT_RADIUS_PX};
 use crate::ui::player::Player;
 use crate::ui::scheduler::Shared;
-use crate::view::inspector::operations::{
+pub use panel::view_panel;
+use quorum_cluster::OperationId;
+use quorum_sim::SimTime;
+use quorum_timeline::{BranchId, Position};
+use quorum_view::inspector::operations::{
     MIN_SPAN_US, OperationChartOptions, OperationDetails, active_range, draw_chart,
     operation_details,
 };
-use crate::view::sequence::{Diagram, Selectable, TimeWindow};
-use crate::view::stage::geometry::Point;
-pub use panel::view_panel;
+use quorum_view::sequence::{Diagram, Selectable, TimeWindow};
+use quorum_view::stage::geometry::Point;
 
 /// The chart's time window while there are no operations.
 const INITIAL_TIME_WINDOW: TimeWindow = TimeWindow {

@@ -1,15 +1,15 @@
 //! Renders the inspector's operations tab: the chart, its legend, and the details of the selected operation.
 
 use super::{Message, State};
-use crate::sim::SimTime;
 use crate::ui::components::chart::{Chart, ChartConfig, ChartProps};
 use crate::ui::components::{button, name_value_row, on_click, on_input};
 use crate::ui::player::{Navigation, ViewId, dispatcher};
-use crate::view::inspector::operations::OperationDetails;
-use crate::view::inspector::why::Topic;
-use crate::view::names;
-use crate::view::sequence::{Diagram, Selectable, ShapeStyle};
-use crate::words::{key, tr};
+use quorum_sim::SimTime;
+use quorum_view::inspector::operations::OperationDetails;
+use quorum_view::inspector::why::Topic;
+use quorum_view::names;
+use quorum_view::sequence::{Diagram, Selectable, ShapeStyle};
+use quorum_words::{key, tr};
 use yew::prelude::*;
 
 static CHART_CONFIG: ChartConfig = ChartConfig {

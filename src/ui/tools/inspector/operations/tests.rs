@@ -111,7 +111,7 @@ fn auto_fit_keeps_old_operations_visible() {
     send_gesture(&mut state, Gesture::Resize(400.0, 300.0), &mut player);
     assert!(is_visible(&state, &player, 1) && is_visible(&state, &player, 2));
     let shapes = state.diagram.as_ref().unwrap().shapes.iter();
-    let writes = shapes.filter(|shape| shape.look == crate::view::sequence::ShapeStyle::Write);
+    let writes = shapes.filter(|shape| shape.look == quorum_view::sequence::ShapeStyle::Write);
     assert_eq!(writes.count(), 2);
     put(&mut player, "later");
     advance(&mut player, 200_000);

@@ -2,9 +2,9 @@
 
 use crate::ui::components::view_spans;
 use crate::ui::router::{Location, Parameter};
-use crate::view::Names;
-use crate::view::narrator::{Answer, QuorumOverlap};
-use crate::words::{language, tr};
+use quorum_view::Names;
+use quorum_view::narrator::{Answer, QuorumOverlap};
+use quorum_words::{language, tr};
 use yew::prelude::*;
 
 /// The most voters whose names fit into the diagram of overlapping quorums.

@@ -2,15 +2,16 @@
 //! (a power outage after which some members never restart) the write would survive.
 
 use super::Message;
-use crate::raft::NodeId;
-use crate::sim::SimTime;
 use crate::ui::components::{button, view_spans};
 use crate::ui::player::dispatcher;
-use crate::view::certainty::{
+use quorum_raft::NodeId;
+use quorum_sim::SimTime;
+use quorum_view::Names;
+use quorum_view::certainty::{
     CertaintyDiagram, CertaintyStatus, FailureScenario, LogScaleTimeAxis, SurvivalCount,
 };
-use crate::view::{Names, names::format_duration};
-use crate::words::tr;
+use quorum_view::names::format_duration;
+use quorum_words::tr;
 use wasm_bindgen::JsCast;
 use web_sys::Element;
 use yew::prelude::*;

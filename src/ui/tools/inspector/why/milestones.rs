@@ -2,9 +2,9 @@
 
 use super::State;
 use crate::ui::components::view_spans;
-use crate::view::Names;
-use crate::view::certainty::{CertaintyDiagram, CertaintyStatus, EntryEvent};
-use crate::words::tr;
+use quorum_view::Names;
+use quorum_view::certainty::{CertaintyDiagram, CertaintyStatus, EntryEvent};
+use quorum_words::tr;
 use yew::prelude::*;
 
 /// Renders the events of the latest write, split at the moment when the write became impossible to lose.

@@ -1,6 +1,6 @@
 //! The inspector's *Why?* tab: the answer to the status line, the explanation for one query, or suggested queries.
 //!
-//! The explanations are computed by [`crate::view::narrator`] and [`crate::view::inspector::why`].
+//! The explanations are computed by [`quorum_view::narrator`] and [`quorum_view::inspector::why`].
 
 mod answer;
 mod certainty_chart;
@@ -9,21 +9,21 @@ mod panel;
 #[cfg(test)]
 mod tests;
 
-use crate::cluster::OperationId;
-use crate::raft::{Index, NodeId, Term};
-use crate::sim::SimTime;
-use crate::timeline::{BranchId, Position, RequestEnd, Session};
 use crate::ui::player::{Player, ViewId, WhyQuery};
-use crate::view::certainty::{
-    CertaintyDiagram, certainty_diagram, latest_write_entry, scenario_actions,
-};
-use crate::view::inspector::why::{
-    Explanation, OutcomeTone, SuggestedQuestion, Topic, explain, suggest_questions,
-};
-use crate::view::narrator::{self, Answer};
-use crate::words::tr;
 pub use milestones::view_milestones;
 pub use panel::{view_latest_write_chart, view_panel};
+use quorum_cluster::OperationId;
+use quorum_raft::{Index, NodeId, Term};
+use quorum_sim::SimTime;
+use quorum_timeline::{BranchId, Position, RequestEnd, Session};
+use quorum_view::certainty::{
+    CertaintyDiagram, certainty_diagram, latest_write_entry, scenario_actions,
+};
+use quorum_view::inspector::why::{
+    Explanation, OutcomeTone, SuggestedQuestion, Topic, explain, suggest_questions,
+};
+use quorum_view::narrator::{self, Answer};
+use quorum_words::tr;
 
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub enum Message {

@@ -1,14 +1,15 @@
 //! Renders the inspector's *Why?* tab: the suggested queries, or one query with its explanation.
 
 use super::{Message, State, answer, certainty_chart};
-use crate::timeline::Position;
 use crate::ui::components::{button, on_click, view_spans};
 use crate::ui::player::Navigation;
-use crate::view::inspector::why::{
+use quorum_timeline::Position;
+use quorum_view::Names;
+use quorum_view::inspector::why::{
     Explanation, OutcomeTone, Reason, RuleView, SuggestedQuestion, Topic,
 };
-use crate::view::{Names, names::format_seconds};
-use crate::words::tr;
+use quorum_view::names::format_seconds;
+use quorum_words::tr;
 use yew::prelude::*;
 
 pub fn view_panel(state: &State, names: &Names) -> Html {

@@ -2,9 +2,9 @@
 
 use super::super::test_support::{advance, player_with_keys};
 use super::*;
-use crate::cluster::{Action, OperationId};
-use crate::raft::NodeId;
 use crate::ui::player::{Permission, Permissions};
+use quorum_cluster::{Action, OperationId};
+use quorum_raft::NodeId;
 
 /// Writes one key and opens the *Why?* query for the resulting log entry.
 fn query_latest_entry() -> (State, Player, Topic) {
@@ -94,7 +94,7 @@ fn scenario_forks_branch_with_power_failure_and_lost_members() {
     advance(&mut player, 2_000_000);
     state.refresh(&player);
     let lost = state.queried_entry_certainty.certainty.clone().unwrap();
-    assert_eq!(lost.verdict, crate::view::certainty::CertaintyStatus::Gone);
+    assert_eq!(lost.verdict, quorum_view::certainty::CertaintyStatus::Gone);
     send(&mut state, Message::ReturnToQueryTime, &mut player);
     assert_eq!(player.session.current_branch(), main);
     let restored = state.queried_entry_certainty.certainty;

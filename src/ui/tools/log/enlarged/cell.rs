@@ -2,10 +2,10 @@
 
 use super::{view_lines, view_rect, view_text};
 use crate::ui::components::{cell_aria_label, cell_state_attribute, cell_text, term_style};
-use crate::view::logs_view::{Cell, Layout, LogsView};
-use crate::view::replication::{Abbreviations, truncate};
-use crate::view::{CellState, LogCell};
-use crate::words::tr;
+use quorum_view::logs_view::{Cell, Layout, LogsView};
+use quorum_view::replication::{Abbreviations, truncate};
+use quorum_view::{CellState, LogCell};
+use quorum_words::tr;
 use yew::prelude::*;
 
 /// The width of a character of a value.

@@ -2,7 +2,7 @@
 
 use super::view_text;
 use crate::ui::player::Player;
-use crate::words::tr;
+use quorum_words::tr;
 use yew::prelude::*;
 
 const LINE_HEIGHT: f64 = 15.0;

@@ -3,8 +3,8 @@
 
 use super::messages::view_small_entry;
 use super::{view_lines, view_rect};
-use crate::raft::Index;
-use crate::view::logs_view::{Layout, Row};
+use quorum_raft::Index;
+use quorum_view::logs_view::{Layout, Row};
 use yew::prelude::*;
 
 pub fn view_marks(row: &Row, layout: &Layout) -> Html {

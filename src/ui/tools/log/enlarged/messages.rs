@@ -2,13 +2,13 @@
 //! follower's row, because halfway it would seem to belong to another one.
 
 use super::{view_rect, view_text};
-use crate::raft::Term;
 use crate::ui::components::term_style;
 use crate::ui::player::{Navigation, Player, dispatcher};
 use crate::ui::scheduler::{Memo, MessagePath, MotionKind, keyed_memo, view_animated};
-use crate::view::commands::CommandTarget;
-use crate::view::logs_view::{Layout, LogsView, RowMessage};
-use crate::view::stage::geometry::{Point, svg_translate};
+use quorum_raft::Term;
+use quorum_view::commands::CommandTarget;
+use quorum_view::logs_view::{Layout, LogsView, RowMessage};
+use quorum_view::stage::geometry::{Point, svg_translate};
 use yew::prelude::*;
 
 pub fn view_at_rest(logs: &LogsView) -> Html {

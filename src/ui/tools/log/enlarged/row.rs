@@ -3,19 +3,19 @@
 use super::cell::{view_cell, view_snapshot};
 use super::marks::view_marks;
 use super::{view_lines, view_rect, view_text};
-use crate::raft::{Index, Term};
 use crate::ui::components::{
     election_timer_arc, leader_crown, member_shape, on_activation_key, on_click, role_attribute,
     term_style,
 };
 use crate::ui::player::{Navigation, PlayerMessage};
 use crate::ui::scheduler::Memo;
-use crate::view::commands::CommandTarget;
-use crate::view::logs_view::{Layout, NotePlace, NoteText, Row, SIDE_LABEL_HEIGHT};
-use crate::view::replication::{Abbreviations, truncate};
-use crate::view::stage::geometry::{Point, svg_translate};
-use crate::view::{CellState, RoleView, TimerView};
-use crate::words::tr;
+use quorum_raft::{Index, Term};
+use quorum_view::commands::CommandTarget;
+use quorum_view::logs_view::{Layout, NotePlace, NoteText, Row, SIDE_LABEL_HEIGHT};
+use quorum_view::replication::{Abbreviations, truncate};
+use quorum_view::stage::geometry::{Point, svg_translate};
+use quorum_view::{CellState, RoleView, TimerView};
+use quorum_words::tr;
 use std::rc::Rc;
 use yew::prelude::*;
 

@@ -1,10 +1,10 @@
 //! The scroll container of the *Logs* view. It reports its size and scroll offset, and handles the events of the cells.
 
 use super::super::{Message, cell_events};
-use crate::raft::NodeId;
 use crate::ui::browser::SizeObserver;
 use crate::ui::player::dispatcher;
-use crate::words::tr;
+use quorum_raft::NodeId;
+use quorum_words::tr;
 use web_sys::Element;
 use yew::prelude::*;
 

@@ -16,7 +16,6 @@ const MAX_MEMBERS_FOR_OVERWRITES: usize = 9;
 
 /// An entry that a member has removed from its log, because it conflicted with the leader's.
 #[derive(Clone, PartialEq, Eq, Debug)]
-#[non_exhaustive]
 pub struct OverwrittenEntry {
     pub member: NodeId,
     pub index: Index,

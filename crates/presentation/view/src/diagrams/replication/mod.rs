@@ -12,13 +12,11 @@ pub use crate::facts::quorum_meter::{MeterState, MeterSubject, QuorumMeter, Tall
 pub use crate::facts::shown_key::ShownKey;
 pub use crate::facts::sides::{PartitionSide, SideState};
 pub use crate::text::wording::text_width::{display_width, truncate, truncate_key};
-#[doc(hidden)]
 pub use crate::text::wording::{
     abbreviations::Abbreviations,
     text_width::{truncate_command, truncate_value},
 };
 pub use log::OverwrittenEntry;
-#[doc(hidden)]
 pub use log::show_values;
 pub use values::{MemberValue, UnappliedWrite};
 
@@ -30,7 +28,6 @@ use quorum_timeline::Session;
 
 /// The state of one key's replication at the playhead.
 #[derive(Clone, PartialEq, Debug, Default)]
-#[non_exhaustive]
 pub struct ReplicationView {
     /// The etcd key whose values are shown, or empty if there is none.
     pub key: String,
@@ -49,7 +46,6 @@ pub struct ReplicationView {
 
 /// A cache for the parts of a [`ReplicationView`] that are too expensive to compute for every frame.
 #[derive(Clone, Debug, Default)]
-#[non_exhaustive]
 pub struct Cache {
     overwrites: log::OverwriteCache,
     crashed_stores: values::CrashedStoreCache,

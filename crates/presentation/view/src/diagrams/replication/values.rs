@@ -16,7 +16,6 @@ const MAX_SCAN_ITEMS: usize = 200;
 
 /// One member's replica of the key that is shown on the stage (cluster diagram).
 #[derive(Clone, PartialEq, Eq, Debug)]
-#[non_exhaustive]
 pub struct MemberValue {
     pub member: NodeId,
     /// The applied value, or the last one applied before a crash. `None` if the member doesn't have the key.
@@ -36,7 +35,6 @@ pub struct MemberValue {
 
 /// A write in a member's log that is not applied yet.
 #[derive(Clone, PartialEq, Eq, Debug)]
-#[non_exhaustive]
 pub struct UnappliedWrite {
     pub value: String,
     pub term: Term,

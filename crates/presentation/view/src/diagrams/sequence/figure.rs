@@ -11,7 +11,6 @@ use quorum_timeline::Session;
 
 /// The use of a [`Figure`].
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-#[non_exhaustive]
 pub enum FigureKind {
     /// A chart that may scroll. It has heartbeats only if the time range has no other message.
     Chart,
@@ -23,7 +22,6 @@ pub enum FigureKind {
 
 /// A sequence diagram with its text alternative.
 #[derive(Clone, PartialEq, Debug)]
-#[non_exhaustive]
 pub struct Figure {
     pub diagram: Diagram,
     /// A line for each message, request and annotation of the diagram, in time order.

@@ -32,7 +32,6 @@ const MAX_EPISODE_US: u64 = 10_000_000;
 /// `step` is the start and end of a script's step. The range then covers the part of the step in which something
 /// happens, including what is still ahead of the playhead. Without a step, or if the step takes no time, the range
 /// covers the latest request, election or fault, and depends only on the run up to the playhead.
-#[doc(hidden)]
 pub fn fitted_window(
     session: &Session,
     width: f64,

@@ -13,26 +13,23 @@ mod annotations;
 mod episode;
 mod figure;
 mod fit;
-pub(crate) mod labels;
-pub(crate) mod lanes;
-pub(crate) mod messages;
+pub mod labels;
+pub mod lanes;
+pub mod messages;
 mod plot;
 mod svg_export;
 #[cfg(test)]
 mod tests;
 
-#[doc(hidden)]
 pub use figure::{Figure, FigureKind};
-#[doc(hidden)]
 pub use fit::fitted_window;
-#[doc(hidden)]
 pub use plot::MAX_LANE_NAME_CHARS;
 pub use plot::{GUTTER_WIDTH, Plot, TimeWindow};
 pub use svg_export::svg;
 
 use crate::diagrams::stage::geometry::{Point, distance_to_segment};
-use crate::model::enum_table::enum_table;
 use quorum_base::SharedSort;
+use quorum_base::enum_table;
 use quorum_cluster::{Address, OperationId};
 use quorum_raft::{Index, NodeId, Term};
 use quorum_sim::FlightId;
@@ -241,7 +238,6 @@ impl Diagram {
     }
 
     /// Sorts the shapes into drawing order, lowest layer first.
-    #[doc(hidden)]
     pub fn sort_by_layer(&mut self) {
         self.shapes.shared_sort_by_key(|shape| shape.look.row().1);
     }

@@ -42,7 +42,6 @@ impl Names {
     }
 
     /// Like [`Self::partition_announcement`], with the `letters` that the stage shows.
-    #[doc(hidden)]
     pub fn announce_sides(&self, sides: &[Vec<NodeId>], letters: &[String]) -> String {
         let named = sides.iter().zip(letters).filter(|_| sides.len() > 1);
         let sentences = named.map(|(side, letter)| {

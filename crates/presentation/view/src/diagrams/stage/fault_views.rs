@@ -76,7 +76,7 @@ fn unsynced_entry_count(member: &Member) -> usize {
 }
 
 /// Returns the links with non-default settings, and those between members that reject each other's TLS certificates.
-pub(crate) fn faulty_links(world: &World) -> Vec<LinkView> {
+pub fn faulty_links(world: &World) -> Vec<LinkView> {
     let refuses = |from: Address, to: Address| match (from, to) {
         (Address::Member(from), Address::Member(to)) => {
             let both_exist = world.member(from).is_some() && world.member(to).is_some();
@@ -123,13 +123,11 @@ pub(crate) fn faulty_links(world: &World) -> Vec<LinkView> {
 
 impl LinkView {
     /// Returns whether the link is cut and has no other fault.
-    #[doc(hidden)]
     pub fn is_only_cut(&self) -> bool {
         self.cut && !self.refused && !self.has_delivery_fault()
     }
 
     /// Returns whether an expired certificate is the link's only fault.
-    #[doc(hidden)]
     pub fn is_only_refused(&self) -> bool {
         self.refused && !self.cut && !self.has_delivery_fault()
     }

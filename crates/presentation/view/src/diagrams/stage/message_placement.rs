@@ -40,7 +40,6 @@ struct Reach {
 
 /// A message on its link.
 #[derive(Clone, Copy, PartialEq, Debug)]
-#[non_exhaustive]
 pub struct RestingMessage {
     path: (Point, Point),
     pub at: Point,

@@ -2,11 +2,10 @@
 //! ARIA labels, and the look-ahead at upcoming messages.
 
 pub mod aria_labels;
-pub(crate) mod fault_views;
+pub mod fault_views;
 pub mod geometry;
 mod hit_test;
 pub(crate) mod look_ahead;
-#[doc(hidden)]
 pub mod message_placement;
 pub mod meter_size;
 pub mod partition_areas;
@@ -14,7 +13,6 @@ mod partition_draft;
 pub mod partition_lines;
 pub(crate) mod partition_side_order;
 pub mod playground_layout;
-#[doc(hidden)]
 pub mod side_letters;
 
 pub use look_ahead::LookAhead;

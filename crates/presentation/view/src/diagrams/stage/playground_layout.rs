@@ -29,7 +29,6 @@ pub fn layout_members(ids: &[NodeId], size: (f64, f64), cards: &[Rect]) -> Stage
 }
 
 /// Like [`layout_members`], but prefers smaller members with their roles and terms to larger ones without.
-#[doc(hidden)]
 pub fn layout_members_with_roles(
     ids: &[NodeId],
     size: (f64, f64),
@@ -68,7 +67,6 @@ pub fn layout_partition(
 }
 
 /// Like [`layout_partition`], but also keeps the `reserved` areas free.
-#[doc(hidden)]
 pub fn layout_partition_avoiding(
     layout: &StageLayout,
     sides: &[Vec<NodeId>],

@@ -19,7 +19,6 @@ const FONT_SIZE: f64 = 12.0;
 const MAX_NAME_CHARS: usize = 12;
 
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-#[non_exhaustive]
 pub enum SegmentKind {
     /// The time until a member wins the term, or else until the next term starts.
     Election,
@@ -32,7 +31,6 @@ pub enum SegmentKind {
 
 /// A part of a bar.
 #[derive(Clone, PartialEq, Debug)]
-#[non_exhaustive]
 pub struct Segment {
     pub kind: SegmentKind,
     pub from: Position,
@@ -47,7 +45,6 @@ pub struct Segment {
 }
 
 #[derive(Clone, PartialEq, Debug)]
-#[non_exhaustive]
 pub struct Bar {
     /// The term, or `None` for collapsed terms.
     pub term: Option<Term>,
@@ -57,7 +54,6 @@ pub struct Bar {
 
 /// The time for which a member acts as the leader of a term after the next one has started.
 #[derive(Clone, PartialEq, Debug)]
-#[non_exhaustive]
 pub struct Tail {
     pub term: Term,
     pub member: NodeId,
@@ -68,7 +64,6 @@ pub struct Tail {
 }
 
 #[derive(Clone, PartialEq, Debug)]
-#[non_exhaustive]
 pub struct TermsTimeline {
     pub title: Label,
     /// The legend, or a note that there is no term yet.

@@ -19,7 +19,6 @@ const MAX_HEIGHT: f64 = 40.0;
 const MAX_CRASHED_WIDTH: f64 = 90.0;
 
 #[derive(Clone, PartialEq, Debug)]
-#[non_exhaustive]
 pub struct Chip {
     pub member: NodeId,
     pub role: RoleView,

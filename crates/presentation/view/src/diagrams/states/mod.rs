@@ -30,7 +30,6 @@ use transitions::{RoleHistory, role_title};
 
 /// The room for the view, and the part of the run that it may show.
 #[derive(Clone, Copy, PartialEq, Debug, Default)]
-#[non_exhaustive]
 pub struct Viewport {
     pub size: (f64, f64),
     /// Whether the drawing may be higher than `size`, instead of becoming too small to read.
@@ -38,13 +37,11 @@ pub struct Viewport {
     /// Whether the terms after the playhead are drawn. In a lesson or a scenario they would answer its questions.
     pub shows_future: bool,
     /// Whether the members' names keep their full size while the rest of the drawing shrinks, as far as there is room.
-    #[doc(hidden)]
     pub is_slide: bool,
 }
 
 /// The box of one role, or the tray of the crashed members.
 #[derive(Clone, PartialEq, Debug)]
-#[non_exhaustive]
 pub struct RoleBox {
     pub role: RoleView,
     pub rect: Rect,
@@ -54,7 +51,6 @@ pub struct RoleBox {
 }
 
 #[derive(Clone, PartialEq, Debug)]
-#[non_exhaustive]
 pub struct Arrow {
     pub transition: Transition,
     /// The corners of the line. The head is at the last one.
@@ -68,7 +64,6 @@ pub struct Arrow {
 
 /// The laid-out view. It is drawn at `scale` times its size.
 #[derive(Clone, PartialEq, Debug)]
-#[non_exhaustive]
 pub struct StatesView {
     pub size: (f64, f64),
     pub scale: f64,

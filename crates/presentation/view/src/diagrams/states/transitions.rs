@@ -9,7 +9,6 @@ use quorum_words::tr;
 
 /// An arrow of the state diagram.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-#[non_exhaustive]
 pub struct Transition {
     /// The role before, or `None` if the member was down.
     pub from: Option<Role>,

@@ -15,7 +15,6 @@ pub(crate) use requests::{describe_request, oldest_pending_request};
 pub(crate) use text::{TimelineFormatter, describe_hover, describe_playhead};
 pub use text::{describe_last_action, leaderless_text};
 pub use window::Window;
-#[doc(hidden)]
 pub use {outages::outage_texts, text::decimal_places};
 
 use quorum_base::SharedSort;
@@ -158,7 +157,6 @@ pub(crate) fn add_session_details(session: &Session, view: &mut TimelineView) {
 
 /// Lays out a timeline from the summary of a simulation run or a real incident, which ends at `end`. `labels` returns
 /// the candidate labels of an outage.
-#[doc(hidden)]
 pub fn lay_out(
     summary: &RunSummary,
     window: Window,
@@ -315,7 +313,6 @@ pub(crate) fn nice_tick_step(min: u64) -> u64 {
 }
 
 /// Returns the times in `from..=to` that are multiples of `step` microseconds.
-#[doc(hidden)]
 pub fn tick_times(from: SimTime, to: SimTime, step: u64) -> impl Iterator<Item = SimTime> {
     (from.0.div_ceil(step)..=to.0 / step).map(move |n| SimTime(n * step))
 }

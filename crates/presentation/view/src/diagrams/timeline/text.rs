@@ -104,7 +104,7 @@ pub fn describe_last_action(session: &Session) -> Option<String> {
 
 impl Names {
     /// Describes a trace event as plain text.
-    pub(crate) fn event_text(&self, event: &TraceEvent) -> Option<String> {
+    pub fn event_text(&self, event: &TraceEvent) -> Option<String> {
         let described = self.describe(event, &|_| Term(0))?;
         Some(self.plain_text(&described.sentence))
     }

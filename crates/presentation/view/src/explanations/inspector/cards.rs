@@ -22,7 +22,6 @@ const MAX_COMMAND_WIDTH: usize = 24;
 
 /// A button on a card.
 #[derive(Clone, PartialEq, Debug)]
-#[non_exhaustive]
 pub struct CardAction {
     pub label: String,
     pub action: Action,
@@ -30,7 +29,6 @@ pub struct CardAction {
 
 /// A member's state, and the faults that apply to it.
 #[derive(Clone, PartialEq, Debug)]
-#[non_exhaustive]
 pub struct MemberCard {
     pub member: MemberView,
     /// The first keys in the member's store. If the member is down, they come from its disk.
@@ -42,7 +40,6 @@ pub struct MemberCard {
 
 /// A message, its receiver's checks, and the action that drops it.
 #[derive(Clone, PartialEq, Debug)]
-#[non_exhaustive]
 pub struct MessageCard {
     pub message: MessageView,
     pub sentence: String,

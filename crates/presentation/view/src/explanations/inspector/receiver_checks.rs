@@ -30,7 +30,6 @@ const VOTE_RULES: &[Key] = &[
 
 /// The rules that a member applies to one message, in the order of Figure 2.
 #[derive(Clone, PartialEq, Eq, Debug)]
-#[non_exhaustive]
 pub struct ReceiverChecks {
     pub title: String,
     pub checks: Vec<Check>,
@@ -40,7 +39,6 @@ pub struct ReceiverChecks {
 
 /// One rule of Figure 2.
 #[derive(Clone, PartialEq, Eq, Debug)]
-#[non_exhaustive]
 pub struct Check {
     /// The rule, with its number in the figure.
     pub rule: &'static str,
@@ -50,7 +48,6 @@ pub struct Check {
 }
 
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-#[non_exhaustive]
 pub enum CheckOutcome {
     /// The check succeeded, or the step changed the receiver's state.
     Passed,

@@ -29,7 +29,6 @@ use quorum_words::{key, tr};
 
 /// A short explanation of one sentence.
 #[derive(Clone, PartialEq, Debug)]
-#[non_exhaustive]
 pub struct Answer {
     pub question: Vec<TextSpan>,
     /// At most three sentences about this run.
@@ -46,7 +45,6 @@ pub struct Answer {
 
 /// A diagram that shows why any quorum of voters includes one that has a committed entry.
 #[derive(Clone, PartialEq, Debug)]
-#[non_exhaustive]
 pub struct QuorumOverlap {
     /// All voters. The last `quorum` of them acknowledged the entry first.
     pub voters: Vec<NodeId>,
@@ -61,7 +59,6 @@ pub fn answer(session: &Session) -> Option<Answer> {
 }
 
 /// Like [`answer`], with a choice of how entries are named.
-#[doc(hidden)]
 pub fn answer_with(session: &Session, naming: EntryNaming) -> Option<Answer> {
     match choose_claim(session).0 {
         Claim::Event(EventClaim::Failure(event)) => explain_failure(session, &event),
@@ -83,7 +80,6 @@ pub fn answer_with(session: &Session, naming: EntryNaming) -> Option<Answer> {
 }
 
 /// Explains why a read found no key. Returns `None` for any other topic.
-#[doc(hidden)]
 pub fn answer_for_missing_key(session: &Session, topic: Topic) -> Option<Answer> {
     let Topic::Operation(id) = topic else {
         return None;
@@ -95,7 +91,6 @@ pub fn answer_for_missing_key(session: &Session, topic: Topic) -> Option<Answer>
 }
 
 /// Explains the purpose of a no-op entry, whether or not it is committed. Returns `None` for any other topic.
-#[doc(hidden)]
 pub fn answer_for_no_op(session: &Session, topic: Topic) -> Option<Answer> {
     let Topic::Entry(index, term) = topic else {
         return None;
@@ -118,7 +113,6 @@ pub fn answer_for_no_op(session: &Session, topic: Topic) -> Option<Answer> {
 }
 
 /// Explains why an entry or a write is committed. Returns `None` for any other topic.
-#[doc(hidden)]
 pub fn answer_for_commit_with(
     session: &Session,
     topic: Topic,

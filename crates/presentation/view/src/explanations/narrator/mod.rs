@@ -27,17 +27,17 @@ mod scanner;
 mod shorten;
 mod statement;
 mod stepping;
+mod styled_text;
 mod subjects;
 #[cfg(test)]
 mod tests;
 
 pub use crate::text::course::LessonLink;
 pub use answer::{Answer, QuorumOverlap, answer};
-pub(crate) use reading::READING_US;
+pub use reading::READING_US;
 pub use reading::ReadingTimer;
-pub(crate) use scanner::{Scanner, SentenceId};
+pub use scanner::{Scanner, SentenceId};
 pub use stepping::{step_to_next_sentence, step_to_previous_sentence, suits_sentence_steps};
-#[doc(hidden)]
 pub use {
     answer::{answer_for_commit_with, answer_for_missing_key, answer_for_no_op, answer_with},
     outlook::Outlook,
@@ -58,7 +58,6 @@ use subjects::writes::WriteClaim;
 
 /// The content of the status line.
 #[derive(Clone, PartialEq, Debug, Default)]
-#[non_exhaustive]
 pub struct Narration {
     /// The sentence. In a [`TextSpan::Text`], the text between two `**` is emphasized.
     pub text: Vec<TextSpan>,
@@ -71,9 +70,9 @@ pub struct Narration {
     /// The client whose write was lost, but would commit if it were sent again.
     pub retry_client: Option<ClientId>,
     /// Whether the sentence describes an idle cluster.
-    pub(crate) is_steady: bool,
+    pub is_steady: bool,
     /// Whether the sentence quotes an event, whose text may contain a user's `**`.
-    pub(crate) is_verbatim: bool,
+    pub is_verbatim: bool,
     shown_until: Option<SimTime>,
 }
 
@@ -83,7 +82,6 @@ pub fn narrate(session: &Session) -> Narration {
 }
 
 /// Like [`narrate`], with a choice of how entries are named.
-#[doc(hidden)]
 pub fn narrate_with(session: &Session, naming: EntryNaming) -> Narration {
     let (claim, shown_until) = choose::choose_claim(session);
     let (statement, mut args) = claim.describe(session);
@@ -110,7 +108,7 @@ impl Narration {
         self.shown_until.is_some_and(|until| until < time)
     }
 
-    pub(crate) fn without_emphasis(&self) -> Vec<TextSpan> {
+    pub fn without_emphasis(&self) -> Vec<TextSpan> {
         let plain = self.text.iter().map(|span| match span {
             TextSpan::Text(text) if !self.is_verbatim => TextSpan::Text(text.replace("**", "")),
             _ => span.clone(),

@@ -9,7 +9,6 @@ use quorum_words::tr;
 
 /// A prediction about a run whose status line has stopped changing.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-#[non_exhaustive]
 pub enum Outlook {
     /// No role, term, log or request changes until the user acts.
     Idle,

@@ -27,7 +27,6 @@ const MAX_COMMAND_WIDTH: usize = 32;
 
 /// The way in which a sentence refers to a log entry.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-#[non_exhaustive]
 pub enum EntryNaming {
     /// By the value that it writes, as the ring shows it.
     Value,

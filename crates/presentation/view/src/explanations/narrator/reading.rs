@@ -8,7 +8,7 @@ use quorum_sim::SimTime;
 use quorum_timeline::{BranchId, Session};
 
 /// The wall-clock time for reading a sentence, in microseconds.
-pub(crate) const READING_US: u64 = 1_500_000;
+pub const READING_US: u64 = 1_500_000;
 /// The number of sentences that need no reading time when they return after an interruption.
 const REMEMBERED_SENTENCES: usize = 4;
 /// With more pending writes than this, playback doesn't wait for each one's sentences.
@@ -38,7 +38,6 @@ struct Forecast {
 
 /// The time for which the current sentence still has to be shown.
 #[derive(Clone, Debug, Default)]
-#[non_exhaustive]
 pub struct ReadingTimer {
     /// The latest sentences since the user's last action, oldest first.
     shown: Vec<Gist>,

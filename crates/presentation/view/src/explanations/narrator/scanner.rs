@@ -11,7 +11,7 @@ use quorum_words::Key;
 
 /// The identity of a sentence, which a changed count keeps.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-pub(crate) struct SentenceId {
+pub struct SentenceId {
     message: Option<Key>,
     gist: Gist,
 }
@@ -43,7 +43,7 @@ impl Shown {
 }
 
 /// A copy of a session that advances one event at a time, since several acknowledgements can arrive at one moment.
-pub(crate) struct Scanner {
+pub struct Scanner {
     pub(super) session: Session,
     pub(super) shown: Shown,
     shown_until: Option<SimTime>,

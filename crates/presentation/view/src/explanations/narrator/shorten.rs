@@ -5,7 +5,6 @@ use crate::model::frame::TextSpan;
 
 impl Narration {
     /// Removes the advice to write again, for a screen without *Write*.
-    #[doc(hidden)]
     pub fn remove_advice(&mut self) {
         // In every language, the advice is the emphasized sentence at the end.
         if self.retry_client.take().is_some()
@@ -18,7 +17,6 @@ impl Narration {
 
     /// Keeps the sentences before the first one that `keeps` rejects, since later ones may refer to it. `keeps` gets a
     /// sentence without its member names, keys and values. If a sentence is removed, so is the answer to *Why?*.
-    #[doc(hidden)]
     pub fn keep_sentences_while(&mut self, keeps: &dyn Fn(&str) -> bool) {
         let (mut kept, mut sentence, mut prose) = (Vec::new(), Vec::new(), String::new());
         let pieces = self.text.iter().flat_map(|span| match span {

@@ -38,7 +38,6 @@ const MAX_SCAN_ENTRIES: u64 = 100;
 
 /// A quorum meter: a leader's count of acknowledgements for a log entry, or a candidate's count of votes.
 #[derive(Clone, PartialEq, Eq, Debug)]
-#[non_exhaustive]
 pub struct QuorumMeter {
     /// The leader or candidate that is counting. `term` is its current term.
     pub leader_or_candidate: NodeId,
@@ -59,7 +58,6 @@ pub struct QuorumMeter {
 
 /// The kind of responses that a quorum meter counts.
 #[derive(Clone, PartialEq, Eq, Debug)]
-#[non_exhaustive]
 pub enum MeterSubject {
     /// Acknowledgements of a put to the etcd key whose value is shown in the cluster diagram.
     Write {
@@ -77,7 +75,6 @@ pub enum MeterSubject {
 
 /// The votes or acknowledgements counted within one set of voters. Learners are excluded.
 #[derive(Clone, PartialEq, Eq, Debug)]
-#[non_exhaustive]
 pub struct Tally {
     /// The voters that were counted, in order of arrival.
     pub counted_voters: Vec<NodeId>,
@@ -103,7 +100,6 @@ impl Tally {
 }
 
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-#[non_exhaustive]
 pub enum MeterState {
     Counting,
     /// Too few voters are reachable to complete the count.

@@ -4,8 +4,8 @@ use super::Parameter::{self, *};
 use super::Section::{self, *};
 use super::action_builder::ActionBuilder;
 use super::{CommandTarget, Direction, is_isolated, values_to_reset_target};
-use crate::model::enum_table::enum_table;
 use crate::model::members::leader_node;
+use quorum_base::enum_table;
 use quorum_cluster::{
     Action, ClientId, LinkFault, Member, MemberFault, MessageFault, Signal, World,
 };

@@ -11,9 +11,9 @@ pub use command::Command;
 pub use number_input::{NumberError, NumberSpec, Unit, parse_number};
 pub use parameters::Parameter;
 
-use crate::model::enum_table::enum_table;
 use crate::model::member_names::Names;
 use action_builder::ActionBuilder;
+use quorum_base::enum_table;
 use quorum_cluster::{Action, Address, ClientId, Links, Member, World};
 use quorum_raft::NodeId;
 use quorum_sim::FlightId;

@@ -1,7 +1,7 @@
 //! Numeric form inputs: units, limits, parsing and formatting.
 
-use crate::model::enum_table::enum_table;
 use crate::text::wording::names::format_decimal;
+use quorum_base::enum_table;
 use quorum_words::Key;
 
 enum_table! {

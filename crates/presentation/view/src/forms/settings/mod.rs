@@ -181,7 +181,7 @@ const fn number_input(name: Key, unit: Unit, min: i64, max: i64) -> FieldInput {
 ///
 /// # Errors
 /// Returns a localized message if `text` is not a number or is out of range.
-pub(crate) fn parse_ms(text: &str, max_us: u64) -> Result<u64, String> {
+pub fn parse_ms(text: &str, max_us: u64) -> Result<u64, String> {
     let max = i64::try_from(max_us).unwrap_or(i64::MAX);
     number_input(key!("set.latency"), Unit::Millis, 0, max).parse(text)
 }

@@ -1,7 +1,7 @@
 //! Presets for the cluster settings form.
 
 use super::Field;
-use crate::model::enum_table::enum_table;
+use quorum_base::enum_table;
 use quorum_cluster::WorldOptions;
 use quorum_raft::Options;
 use quorum_sim::{DiskOptions, LinkOptions};

@@ -12,7 +12,6 @@ const IDLE_LENGTH_US: u64 = 20_000;
 
 /// A track from the start of a run to the end of its current branch. Places on it are in percent.
 #[derive(Clone, PartialEq, Debug, Default)]
-#[non_exhaustive]
 pub struct EventTrack {
     /// The times and places between which the scale is linear. Both ascend.
     knots: Vec<[f64; 2]>,
@@ -28,7 +27,6 @@ impl EventTrack {
     }
 
     /// Like [`EventTrack::new`], but starts at the end of a scenario's setup, if that is given.
-    #[doc(hidden)]
     pub fn after_setup(session: &Session, setup_end: Option<Position>) -> EventTrack {
         let (end, recording) = (session.end().time.0, session.recording());
         let actions = recording.actions_after_setup();

@@ -11,7 +11,6 @@ use std::cmp::Reverse;
 
 /// The action that the playground's crash/restart button currently offers.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-#[non_exhaustive]
 pub enum CrashButton {
     /// Crashes the leader of the highest term.
     Crash(NodeId),

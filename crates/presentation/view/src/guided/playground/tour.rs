@@ -27,7 +27,6 @@ const STEP_HEAL: usize = 4;
 
 /// The user's progress through the playground's guided tour.
 #[derive(Clone, PartialEq, Eq, Debug, Default)]
-#[non_exhaustive]
 pub struct Tour {
     done_by_step: [bool; TOUR_STEP_COUNT],
     /// Whether a new leader has been elected while the previous leader was down.
@@ -36,7 +35,6 @@ pub struct Tour {
 
 /// The instruction that the playground's guided tour currently shows.
 #[derive(Clone, PartialEq, Debug)]
-#[non_exhaustive]
 pub struct Prompt {
     /// The zero-based index of the current tour step, or [`TOUR_STEP_COUNT`] once the tour is finished.
     pub step: usize,
@@ -47,7 +45,6 @@ pub struct Prompt {
 
 /// A playground button that the guided tour or an experiment can highlight.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-#[non_exhaustive]
 pub enum TourHighlight {
     Write(ClientId),
     Crash,

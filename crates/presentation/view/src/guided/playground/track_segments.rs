@@ -6,7 +6,6 @@ use quorum_timeline::{MarkerKind, Session};
 
 /// A leader's term or an outage, drawn as a band on the rewind slider's track.
 #[derive(Clone, Copy, PartialEq, Debug)]
-#[non_exhaustive]
 pub struct TrackSegment {
     /// The start position, in percent of the track. `length` has the same unit.
     pub start_percent: f64,

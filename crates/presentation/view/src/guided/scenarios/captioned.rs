@@ -10,7 +10,6 @@ use quorum_timeline::{Position, Session};
 use quorum_words::tr;
 
 /// A recorded scenario, with the playhead at the moment at which it opens.
-#[non_exhaustive]
 pub struct CaptionedRun {
     pub session: Session,
     pub outline: CaptionedTimeline,
@@ -23,7 +22,6 @@ pub struct CaptionedRun {
 
 /// The facts about a scenario that the clients, the log and the rewind slider adapt to.
 #[derive(Clone, PartialEq, Eq, Debug)]
-#[non_exhaustive]
 pub struct ScriptUsage {
     /// The end of the setup.
     pub start: Position,

@@ -461,16 +461,12 @@ fn chosen_elections_are_neither_narrated_nor_listed_as_actions() {
 }
 
 #[test]
-fn chosen_election_has_no_marks_and_is_not_exported() {
-    use crate::workbench::cluster_export::{ExportTarget, export_cluster};
+fn chosen_election_has_no_marks() {
     let mut run = load("start 4 members with paper\n# One\nsplit-vote S1 S2\nelect S1");
     run.session.go_live();
     let track =
         crate::guided::playground::EventTrack::after_setup(&run.session, Some(run.usage.start));
     assert_eq!(track.action_marks, [0.0; 0]);
-    assert!(
-        !format!("{:?}", export_cluster(&run.session, ExportTarget::Procfile)).contains("chooses")
-    );
 }
 
 #[test]

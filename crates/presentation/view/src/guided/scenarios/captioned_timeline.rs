@@ -6,7 +6,6 @@ use quorum_timeline::Position;
 
 /// A script's run, divided into steps by the script's comments.
 #[derive(Clone, PartialEq, Eq, Debug)]
-#[non_exhaustive]
 pub struct CaptionedTimeline {
     /// The comments above `start`.
     pub title: String,

@@ -4,7 +4,6 @@ use quorum_base::pasted::is_fence;
 use quorum_words::{Key, key, tr};
 
 /// A script whose comments are in the UI language.
-#[non_exhaustive]
 pub struct Example {
     /// The name under which the user's changes are stored.
     pub id: &'static str,

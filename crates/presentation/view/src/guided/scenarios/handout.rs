@@ -6,7 +6,6 @@ use quorum_timeline::{Position, Session};
 use quorum_words::tr;
 
 /// The content of a scenario's panels. The app draws them.
-#[non_exhaustive]
 pub struct Handout {
     pub title: String,
     pub panels: Vec<HandoutPanel>,
@@ -17,7 +16,6 @@ pub struct Handout {
 }
 
 #[derive(Clone, PartialEq, Eq, Debug)]
-#[non_exhaustive]
 pub struct HandoutPanel {
     /// The step's number, if the scenario has several steps.
     pub number: Option<usize>,
@@ -88,7 +86,6 @@ impl Handout {
 }
 
 /// A scenario that is being played for its [`Handout`], a slice at a time.
-#[non_exhaustive]
 pub struct HandoutLoader {
     reviewer: Result<Reviewer, BlockReview>,
     /// The recording of a built-in scenario, which has translated captions.

@@ -5,7 +5,6 @@ use quorum_script::{Block, BlockRunner};
 use quorum_words::tr;
 
 /// An author's script that is being run.
-#[non_exhaustive]
 pub struct ScriptLoader {
     pub(super) text: String,
     pub(super) runner: BlockRunner,

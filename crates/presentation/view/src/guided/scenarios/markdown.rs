@@ -4,31 +4,30 @@ use pulldown_cmark::{CodeBlockKind, Event, LinkType, Parser, Tag, TagEnd};
 use std::ops::Range;
 
 /// The start of the element that holds a block below its image. `embed/blocks/illustration.js` looks for it too.
-pub(crate) const DETAILS_START: &str = "<details data-quorum";
+pub const DETAILS_START: &str = "<details data-quorum";
 
 /// A fenced code block whose language is `quorum`.
 #[derive(Clone, PartialEq, Eq, Debug)]
-#[non_exhaustive]
 pub struct CodeBlock {
     /// The line of the opening fence, starting at 1. Line `n` of the script is line `line + n` of the document.
     pub line: usize,
     /// The block's text, without the indentation or the `>` of a list or quote around it.
     pub script: String,
     /// The bytes from the opening fence to the end of the block's last line, without its line ending.
-    pub(crate) range: Range<usize>,
+    pub range: Range<usize>,
     /// Whether the block has a closing fence. Otherwise it ends with its list item, quote or document.
-    pub(crate) is_closed: bool,
+    pub is_closed: bool,
     /// Whether the block is the first thing in its list item, quote or document.
-    pub(crate) is_first: bool,
+    pub is_first: bool,
     /// The offset of the [`DETAILS_START`] just above the block, if an export has put it there.
-    pub(crate) details: Option<usize>,
+    pub details: Option<usize>,
     /// The images between the previous block and this one.
-    pub(crate) images_above: Vec<ImageReference>,
+    pub images_above: Vec<ImageReference>,
 }
 
 /// An image whose URL is written in place, in Markdown or as an `<img>`.
 #[derive(Clone, PartialEq, Eq, Debug)]
-pub(crate) struct ImageReference {
+pub struct ImageReference {
     pub url: Range<usize>,
     /// The bytes of a Markdown image's alt text, and that text without its escapes.
     pub alt: Option<(Range<usize>, String)>,

@@ -20,29 +20,18 @@ mod paper;
 mod problem;
 mod review;
 
-#[doc(hidden)]
 pub use crate::facts::heartbeat_steps::HeartbeatSteps;
-#[doc(hidden)]
 pub use crate::text::wording::direction::text_direction;
-#[doc(hidden)]
 pub use captioned::{CaptionedRun, ScriptUsage, opening_position};
-#[doc(hidden)]
 pub use captioned_timeline::CaptionedTimeline;
-#[doc(hidden)]
 pub use examples::{EXAMPLES, Example, code_block};
-#[doc(hidden)]
 pub use handout::{Handout, HandoutLoader, HandoutPanel};
-#[doc(hidden)]
 pub use loader::ScriptLoader;
-#[doc(hidden)]
 pub use markdown::{CodeBlock, find_code_blocks};
-pub(crate) use markdown::{DETAILS_START, ImageReference};
+pub use markdown::{DETAILS_START, ImageReference};
 pub use paper::PaperOpening;
-#[doc(hidden)]
 pub use paper::{FIGURE_8_PANELS, figure_caption, find_panel, follows_script, is_figure_8};
-#[doc(hidden)]
 pub use problem::ScriptProblem;
-#[doc(hidden)]
 pub use review::{BlockReview, Reviewer, StepReview};
 
 use crate::text::wording::Wording;
@@ -150,7 +139,6 @@ pub fn translate_comment(scenario: &Scenario, line: usize, english: &'static str
 }
 
 /// Returns a comment of a scenario's script in the current UI language.
-#[doc(hidden)]
 pub fn translated(scenario: &Scenario, comment: &Comment) -> &'static str {
     tr_source(
         &comment_key(scenario, comment),
@@ -159,7 +147,6 @@ pub fn translated(scenario: &Scenario, comment: &Comment) -> &'static str {
 }
 
 /// Returns the key of a comment's translations. It has the comment's first words, so it survives changes to other lines.
-#[doc(hidden)]
 pub fn comment_key(scenario: &Scenario, comment: &Comment) -> String {
     const WORDS: usize = 6;
     let slug = slug(comment.text(scenario.script));
@@ -174,7 +161,6 @@ fn comment_above(outline: &ScriptOutline, line: usize) -> Option<&Comment> {
 
 impl ScriptTimeline {
     /// Returns the translated comment that applies once `done` steps have completed.
-    #[doc(hidden)]
     pub fn caption(&self, scenario: &Scenario, done: usize) -> Option<&'static str> {
         let current = self.steps.get(done).or(self.steps.last())?;
         let outline = ScriptOutline::of_valid_script(scenario.script);
@@ -245,7 +231,6 @@ pub fn script_progress(
 }
 
 /// Returns the playhead's position, or the position at which the current branch has left `branch` if that is earlier.
-#[doc(hidden)]
 pub fn position_on_branch(session: &Session, branch: BranchId) -> Position {
     let mut position = session.position();
     let mut current = session.current_branch();

@@ -15,7 +15,6 @@ const PAPER_SCENARIOS: [(&str, Option<&str>); 5] = [
 
 /// The moment and the view in which a scenario from the Raft paper opens.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-#[non_exhaustive]
 pub struct PaperOpening {
     pub position: Position,
     /// Whether the scenario opens in the *Logs* view instead of the ring.

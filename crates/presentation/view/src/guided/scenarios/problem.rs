@@ -14,7 +14,6 @@ const MAX_CAUSE_CHARS: usize = 1_000;
 
 /// A reason why a scenario can't play.
 #[derive(Clone, PartialEq, Eq, Debug)]
-#[non_exhaustive]
 pub struct ScriptProblem {
     /// The line's number and its text, unless the problem concerns the whole script.
     pub line: Option<(usize, String)>,

@@ -12,7 +12,6 @@ use quorum_raft::{Entry, Index, Payload, Term};
 
 /// One column of one member's log.
 #[derive(Clone, PartialEq, Debug)]
-#[non_exhaustive]
 pub struct Cell {
     pub column: Column,
     /// The entry, or the member's last one in a collapsed range. The last cell of a snapshot has the snapshot's term.

@@ -24,7 +24,6 @@ pub(super) struct Content {
 
 /// The place of a row's note, relative to its cells.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-#[non_exhaustive]
 pub enum NotePlace {
     Beside,
     Below,
@@ -34,7 +33,6 @@ pub enum NotePlace {
 
 /// The geometry that all rows share. Vertical positions are relative to the top of a row.
 #[derive(Clone, Copy, PartialEq, Debug)]
-#[non_exhaustive]
 pub struct Layout {
     pub width: f64,
     pub row_height: f64,

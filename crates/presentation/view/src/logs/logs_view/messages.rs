@@ -19,7 +19,6 @@ const MAX_LOOK_AHEAD_STEPS: u64 = 400;
 
 /// A Raft message between two rows.
 #[derive(Clone, PartialEq, Debug)]
-#[non_exhaustive]
 pub struct RowMessage {
     pub flight: FlightView,
     /// The tops of the sender's and the receiver's row.

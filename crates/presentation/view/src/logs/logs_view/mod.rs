@@ -34,7 +34,6 @@ use quorum_timeline::Session;
 
 /// The space that the view has, and the part of the logs that it should show.
 #[derive(Clone, PartialEq, Debug, Default)]
-#[non_exhaustive]
 pub struct Viewport {
     pub width: f64,
     pub height: f64,
@@ -49,13 +48,11 @@ pub struct Viewport {
     /// The time past the playhead for which to include the messages that will be sent.
     pub look_ahead_us: u64,
     /// Whether the logs are beside the ring, without notes. Columns then collapse before they get too narrow for values.
-    #[doc(hidden)]
     pub is_beside_ring: bool,
 }
 
 /// The logs at the playhead.
 #[derive(Clone, PartialEq, Debug)]
-#[non_exhaustive]
 pub struct LogsView {
     pub layout: Layout,
     pub columns: Vec<Column>,
@@ -68,7 +65,6 @@ pub struct LogsView {
 
 /// One member's log.
 #[derive(Clone, PartialEq, Debug)]
-#[non_exhaustive]
 pub struct Row {
     pub member: NodeId,
     pub top: f64,

@@ -11,7 +11,6 @@ use quorum_words::{key, tr, tr_with};
 
 /// The words beside a row.
 #[derive(Clone, PartialEq, Eq, Debug)]
-#[non_exhaustive]
 pub struct NoteText {
     pub title: String,
     /// A second line, which may be empty.

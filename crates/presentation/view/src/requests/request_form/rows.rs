@@ -23,7 +23,6 @@ const MAX_SPOKEN_WIDTH: usize = 80;
 
 /// A client's request and its progress, as text.
 #[derive(Clone, PartialEq, Debug)]
-#[non_exhaustive]
 pub struct RequestRow {
     pub operation: OperationId,
     pub client: ClientId,
@@ -31,7 +30,6 @@ pub struct RequestRow {
     pub via: NodeId,
     pub sent_at: SimTime,
     /// The time at which the client got its response or gave up.
-    #[doc(hidden)]
     pub ended_at: Option<SimTime>,
     /// The request, such as `name = ann` or `get name`.
     pub command: String,
@@ -58,7 +56,6 @@ impl RequestRow {
     }
 
     /// Returns a client's latest request as that client sees it. `skips_setup` omits the write that the playground starts with.
-    #[doc(hidden)]
     pub fn latest_of(
         session: &Session,
         client: &ClientView,
@@ -119,7 +116,6 @@ impl RequestRow {
     }
 
     /// Returns the request as a client's card names it, such as `ann`, `age = 10` or `Read name`.
-    #[doc(hidden)]
     pub fn subject(&self) -> String {
         match (&self.assignment, self.read()) {
             (Some((key, value)), _) if is_clear_without_key(key, value) => value.clone(),
@@ -129,7 +125,6 @@ impl RequestRow {
     }
 
     /// Returns the value that was read, or else the response.
-    #[doc(hidden)]
     pub fn result(&self) -> &str {
         self.read()
             .map_or(self.response.text(), ReadView::result_text)

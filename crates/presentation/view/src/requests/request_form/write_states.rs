@@ -16,7 +16,6 @@ use quorum_timeline::Session;
 
 /// The replication states of the user's recent writes.
 #[derive(Clone, PartialEq, Debug, Default)]
-#[non_exhaustive]
 pub struct WriteStates {
     writes: Vec<WriteView>,
     /// The write that the UI offers to retry, as `(write, current leader)`. `None` unless the latest write was lost and

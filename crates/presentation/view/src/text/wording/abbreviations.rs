@@ -10,7 +10,6 @@ type Forms = Vec<String>;
 
 /// The short form of each text that needs one.
 #[derive(Clone, PartialEq, Eq, Debug, Default)]
-#[non_exhaustive]
 pub struct Abbreviations(Vec<(String, String)>);
 
 impl Abbreviations {

@@ -27,7 +27,7 @@ pub fn text_direction(text: &str) -> &'static str {
 }
 
 /// The characters that make the text between them read from right to left, in any context.
-pub(crate) const RIGHT_TO_LEFT_ISOLATE: [char; 2] = ['\u{2067}', '\u{2069}'];
+pub const RIGHT_TO_LEFT_ISOLATE: [char; 2] = ['\u{2067}', '\u{2069}'];
 
 /// Returns whether `letter` is in one of the ranges that Unicode reserves for right-to-left scripts.
 fn is_right_to_left_letter(letter: char) -> bool {

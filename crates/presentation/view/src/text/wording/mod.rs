@@ -13,12 +13,12 @@
 //! The strings themselves are in the message catalogue, `crates/foundation/words`.
 
 pub(crate) mod abbreviations;
-pub(crate) mod describe;
-pub(crate) mod direction;
+pub mod describe;
+pub mod direction;
 mod engine_messages;
-pub(crate) mod labels;
+pub mod labels;
 pub mod names;
 pub(crate) mod spans;
-pub(crate) mod text_width;
+pub mod text_width;
 
 pub use engine_messages::Wording;

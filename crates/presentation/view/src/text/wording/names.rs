@@ -85,7 +85,7 @@ pub(crate) fn format_index_range(first: Index, last: Index) -> String {
 }
 
 /// Formats `number / unit` as a decimal without trailing zeros. `unit` must be a power of ten.
-pub(crate) fn format_decimal(number: u64, unit: u64) -> String {
+pub fn format_decimal(number: u64, unit: u64) -> String {
     let digits = unit.ilog10() as usize;
     let text = format!("{}.{:0digits$}", number / unit, number % unit);
     text.trim_end_matches('0').trim_end_matches('.').to_owned()

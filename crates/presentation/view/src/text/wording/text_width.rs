@@ -52,7 +52,6 @@ pub(super) fn truncate_middle(text: &str, limit: usize) -> String {
 
 /// Truncates a value to `limit` columns. One that ends in a digit keeps both ends, since versions and counters differ
 /// only there.
-#[doc(hidden)]
 pub fn truncate_value(value: &str, limit: usize) -> String {
     if value.ends_with(|it: char| it.is_ascii_digit()) {
         truncate_middle(value, limit)
@@ -84,7 +83,6 @@ pub fn truncate_key(key: &str, limit: usize) -> String {
 
 /// Truncates a command such as `del /a/b` or `/a/b = c` to `limit` columns. Its keys lose their prefixes first; a
 /// URL does not.
-#[doc(hidden)]
 pub fn truncate_command(command: &str, limit: usize) -> String {
     if display_width(command) <= limit {
         return command.to_owned();

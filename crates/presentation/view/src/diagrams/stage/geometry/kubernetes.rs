@@ -96,7 +96,6 @@ impl KubernetesLayout {
 
     /// Returns the corner of the connection from the API server to a member whose top is at `end`. The connection runs
     /// down to that corner, across, and down again. It avoids the cards, which would seem to be connected to etcd.
-    #[doc(hidden)]
     pub fn connection_corner(&self, end: Point) -> Point {
         const GAP: f64 = 8.0;
         let [left, right] = self.cards;

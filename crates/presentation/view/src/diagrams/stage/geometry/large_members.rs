@@ -52,7 +52,6 @@ fn role_label_width(size: (f64, f64)) -> f64 {
 
 /// The pixel dimensions of a member drawn as a large circle around a key's value. Positions are relative to the centre.
 #[derive(Clone, Copy, PartialEq, Debug)]
-#[non_exhaustive]
 pub struct MemberMetrics {
     radius: f64,
     /// The scale factor for the leader's crown and the election timer.
@@ -93,7 +92,6 @@ impl MemberMetrics {
     }
 
     /// Like [`Self::value_font_size`], but goes below the usual minimum if the value would leave the circle.
-    #[doc(hidden)]
     pub fn condensed_font_size(&self, columns: usize) -> f64 {
         let fitting = self.radius * 1.9 / (columns.max(1) as f64 * CHAR_WIDTH_EM);
         self.value_font_size(columns).min(fitting)
@@ -101,7 +99,6 @@ impl MemberMetrics {
 
     /// Returns the number of columns for the members' values, of which the longest has `widest`. That is all of them if
     /// a condensed font is still legible.
-    #[doc(hidden)]
     pub fn value_columns(&self, widest: usize) -> usize {
         if self.condensed_font_size(widest) >= MIN_CONDENSED_FONT_PX {
             widest
@@ -151,7 +148,6 @@ impl MemberMetrics {
 
 /// The pixel dimensions of a quorum meter, a box that counts votes or acknowledgements with one slot per voter.
 #[derive(Clone, Copy, PartialEq, Debug)]
-#[non_exhaustive]
 pub struct QuorumMeterSize {
     pub width: f64,
     pub height: f64,
@@ -250,7 +246,6 @@ impl StageLayout {
     }
 
     /// Returns whether the stage is large enough for full-size role labels and meters.
-    #[doc(hidden)]
     pub fn fits_details(&self) -> bool {
         stage_fits_details((self.width, self.height))
     }

@@ -75,7 +75,6 @@ impl Rect {
     }
 
     /// Returns the rectangle with these edges.
-    #[doc(hidden)]
     pub fn between(left: f64, top: f64, right: f64, bottom: f64) -> Rect {
         Rect {
             left,
@@ -86,22 +85,18 @@ impl Rect {
     }
 
     /// Returns the rectangle with this top left corner and size.
-    #[doc(hidden)]
     pub fn sized(left: f64, top: f64, width: f64, height: f64) -> Rect {
         Rect::between(left, top, left + width, top + height)
     }
 
-    #[doc(hidden)]
     pub fn width(&self) -> f64 {
         self.right - self.left
     }
 
-    #[doc(hidden)]
     pub fn height(&self) -> f64 {
         self.bottom - self.top
     }
 
-    #[doc(hidden)]
     pub fn centre(&self) -> Point {
         Point::new(
             self.left.midpoint(self.right),

@@ -15,7 +15,6 @@ const GAP_PX: f64 = 6.0;
 
 /// The amount of detail on a client's card.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-#[non_exhaustive]
 pub enum ClientCardSize {
     /// The client's name, its endpoint and its latest request.
     Full,
@@ -39,7 +38,6 @@ impl PartitionLayout {
     /// Returns the size and the area of the card of each client, given the members that they are connected to.
     ///
     /// A card lies near its member and on the same side of a partition, and has the largest size that covers nothing.
-    #[doc(hidden)]
     pub fn fit_client_cards(
         &self,
         layout: &StageLayout,

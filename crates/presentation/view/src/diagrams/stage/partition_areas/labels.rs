@@ -141,7 +141,6 @@ impl PartitionArea {
 
 impl PartitionLayout {
     /// Places the sides' labels again, so that they stay clear of role lines that are `width` pixels wide.
-    #[doc(hidden)]
     pub fn keep_labels_clear_of_roles(
         &mut self,
         layout: &StageLayout,
@@ -163,7 +162,6 @@ impl PartitionLayout {
     }
 
     /// Returns the areas of the members, with their badges and buttons, and of the sides' labels.
-    #[doc(hidden)]
     pub fn foreground_areas(
         &self,
         layout: &StageLayout,
@@ -191,7 +189,6 @@ impl PartitionLayout {
     }
 
     /// Returns the areas that are kept free for meters, members, labels and controls, whether or not they are shown.
-    #[doc(hidden)]
     pub fn reserved_areas(&self) -> &[Rect] {
         &self.occupied_rects
     }

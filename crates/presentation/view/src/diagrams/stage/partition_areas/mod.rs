@@ -14,7 +14,6 @@ pub(crate) mod position_search;
 #[cfg(test)]
 mod tests;
 
-#[doc(hidden)]
 pub use client_cards::ClientCardSize;
 pub(crate) use division::contains_point;
 
@@ -31,7 +30,6 @@ pub(super) const SHORT_LABEL_SIZE: (f64, f64) = (58.0, 32.0);
 
 /// The division of the stage (cluster diagram) into the sides of a network partition.
 #[derive(Clone, PartialEq, Debug)]
-#[non_exhaustive]
 pub struct PartitionLayout {
     /// The lines between the sides.
     pub cuts: Vec<Cut>,
@@ -43,7 +41,6 @@ pub struct PartitionLayout {
 
 /// The part of the stage (cluster diagram) that belongs to one side of a network partition.
 #[derive(Clone, PartialEq, Debug)]
-#[non_exhaustive]
 pub struct PartitionArea {
     /// The region's outline: one polygon for each run of adjacent members. Empty if there is no partition.
     pub polygons: Vec<Vec<Point>>,

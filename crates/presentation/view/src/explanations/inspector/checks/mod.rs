@@ -255,7 +255,6 @@ fn conflicting_operations<'a>(session: &'a Session, violation: &Violation) -> Ve
 }
 
 /// Returns the latest write that shares a key with operation `id` and was acknowledged before `id` was invoked.
-#[doc(hidden)]
 pub fn last_write_before(session: &Session, id: OperationId) -> Option<OperationId> {
     let target = find_operation(session.branch_operations(), id)?;
     (1..id.0).rev().map(OperationId).find(|id| {

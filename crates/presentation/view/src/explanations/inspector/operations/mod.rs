@@ -25,7 +25,6 @@ use crate::model::member_names::Names;
 use crate::model::members::term_of;
 use crate::model::packets::event_timeline_position;
 use bars::BarPainter;
-#[doc(hidden)]
 pub use lanes::have_common_key;
 use lanes::{LaneKey, build_lanes};
 use quorum_cluster::{

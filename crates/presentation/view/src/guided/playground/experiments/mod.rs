@@ -25,7 +25,6 @@ const SETTLE_US: u64 = 700_000;
 
 /// A question about Raft, and the steps that answer it.
 #[derive(Debug)]
-#[non_exhaustive]
 pub struct Experiment {
     /// The value for `?experiment=`.
     pub name: &'static str,
@@ -66,7 +65,6 @@ impl Experiment {
     }
 
     /// Returns the keywords for the site search, separated by commas.
-    #[doc(hidden)]
     pub fn keywords(&self) -> &'static str {
         tr(self.keywords)
     }

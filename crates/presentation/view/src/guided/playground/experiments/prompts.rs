@@ -24,7 +24,6 @@ const MAX_VALUE_WIDTH: usize = 12;
 
 /// The content of an experiment's panel.
 #[derive(Clone, PartialEq, Debug, Default)]
-#[non_exhaustive]
 pub struct ExperimentPrompt {
     /// The number of steps that are complete.
     pub step: usize,

@@ -21,7 +21,6 @@ use warnings::WarningCollector;
 
 /// The result of playing a code block, as far as it plays.
 #[derive(Clone, PartialEq, Eq, Debug, Default)]
-#[non_exhaustive]
 pub struct BlockReview {
     pub title: String,
     /// The setup, if the block has one, and the steps that have begun.
@@ -33,7 +32,6 @@ pub struct BlockReview {
 }
 
 #[derive(Clone, PartialEq, Eq, Debug)]
-#[non_exhaustive]
 pub struct StepReview {
     /// The step's number, starting at 1. The setup has 0.
     pub number: usize,
@@ -78,7 +76,6 @@ impl StepReview {
 }
 
 /// A code block that is being played and reviewed, a slice at a time.
-#[non_exhaustive]
 pub struct Reviewer {
     loader: ScriptLoader,
     review: BlockReview,

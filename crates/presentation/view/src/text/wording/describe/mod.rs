@@ -22,7 +22,7 @@ use quorum_words::{Key, TemplatePart, key, template_parts, tr};
 use std::fmt::Display;
 
 /// The time for which an important event's description stays in the status line, in microseconds of simulated time.
-pub(crate) const HEADLINE_VISIBLE_US: u64 = 12_000;
+pub const HEADLINE_VISIBLE_US: u64 = 12_000;
 
 /// A localized description of a trace event.
 #[derive(Clone, PartialEq, Eq, Debug)]
@@ -112,7 +112,7 @@ impl Names {
     }
 
     /// Describes an action as plain text.
-    pub(crate) fn action_text(&self, action: &Action) -> String {
+    pub fn action_text(&self, action: &Action) -> String {
         let mut out = SpanBuilder::new(self, &|_| Term(0));
         out.push_action(action);
         self.plain_text(&out.spans)
@@ -120,7 +120,7 @@ impl Names {
 
     /// Like [`Self::action_text`], for the start of a sentence. Only a client's name is capitalized: a member's or a
     /// worker's must keep its case.
-    pub(crate) fn action_sentence(&self, action: &Action) -> String {
+    pub fn action_sentence(&self, action: &Action) -> String {
         let mut text = self.action_text(action);
         if let Action::Request { client, .. }
         | Action::Run { client, .. }
