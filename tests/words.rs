@@ -206,7 +206,7 @@ fn inline_texts() -> Vec<InlineText> {
         add(
             format!("text.{}", slug(english)),
             english,
-            Box::new(move || OpenError::Value(english).wording()),
+            Box::new(move || OpenError::Value(english).localize()),
         );
     }
     all

@@ -11,7 +11,7 @@ const { expect } = tools('@playwright/test');
 
 leftOpen('inspector');
 
-const row = (page, figure) => page.locator(`[data-figure=${figure}] td`).allTextContents();
+const row = (page, figure) => page.locator(`[data-metric=${figure}] td`).allTextContents();
 const ms = (text) => Number.parseFloat(text) * (text.endsWith('ms') ? 1 : 1000);
 
 /** Plays on for this many seconds of the cluster. */
@@ -51,7 +51,7 @@ pageTest('a longer election timeout is compared with the run, and the other run 
   await crashed(page);
   const before = await clock(page);
   await compare(page, '3000');
-  await page.locator('[data-figure=Leaderless]').waitFor();
+  await page.locator('[data-metric=Downtime]').waitFor();
   const [here, there] = (await row(page, 'Leaderless')).map(ms);
   assert.ok(there > here, `${here} ms and ${there} ms`);
   assert.match(await page.getByTestId('what-if-sentence').textContent(), /Write downtime: .* instead of /);
@@ -135,7 +135,7 @@ pageTest('a link holds the comparison', {}, async (page) => {
   await page.getByRole('button', { name: 'Link to this comparison' }).click();
   const link = await pasted(page);
   await page.goto(link);
-  await page.locator('[data-figure=Leaderless]').waitFor();
+  await page.locator('[data-metric=Downtime]').waitFor();
   assert.deepEqual(await row(page, 'Leaderless'), await figures);
   assert.match(await page.getByTestId('what-if').textContent(), /3000 instead of 1000/);
 });

@@ -171,7 +171,7 @@ fn submission_stays_valid_when_earlier_steps_are_split_differently() {
     let submission = lessons::Submission::from_link(SUBMISSION_LINK).unwrap();
     let grade = submission.grade(&Lesson::parse(&text).unwrap()).unwrap();
     assert_eq!((grade.is_reached, grade.actions), (true, 2));
-    assert_eq!(grade.fingerprint, 1_552_366_683_443_265_573);
+    assert_eq!(grade.trace_hash, 1_552_366_683_443_265_573);
 }
 
 /// The submission was made before the lesson had a step on `ETCDCTL_API`, and before clusters had a version.

@@ -48,7 +48,7 @@ fn play_attempt(name: &str, attempt: &str) -> String {
     let other = format!("{before}```puzzle{puzzle}```quorum\n{attempt}\n```\n");
     let other = Lesson::parse(&other).unwrap_or_else(|errors| panic!("{}", errors.render(name)));
     let names = guide.played_step().names.clone();
-    let mut runner = Runner::new_at_statement(other.script, step.story.start, names);
+    let mut runner = Runner::new_at_statement(other.script, step.script.start, names);
     loop {
         match runner.next(&mut session, SimTime(u64::MAX)) {
             Progress::Finished(Verdict::Passed) => break,
@@ -56,7 +56,7 @@ fn play_attempt(name: &str, attempt: &str) -> String {
             _ => _ = guide.poll(&mut session),
         }
     }
-    assert_eq!(guide.phase(), StepPhase::Doing, "{name}: {attempt}");
+    assert_eq!(guide.phase(), StepPhase::Solving, "{name}: {attempt}");
     near_miss_text(&guide, &session)
 }
 

@@ -7,7 +7,7 @@ use quorum_words::Language;
 
 fn right_position(question: &Question) -> usize {
     let mut choices = question.choices.iter();
-    choices.position(|choice| choice.is_right).unwrap()
+    choices.position(|choice| choice.is_correct).unwrap()
 }
 
 /// Asserts that always choosing the same position scores at most `percent` on the course's questions that have
@@ -72,7 +72,7 @@ fn true_or_false_says_that_etcds_faq_assumes_two_sides() {
         (Language::Portuguese, "supõe dois lados"),
     ] {
         for choice in &true_or_false_questions(language)[11].choices {
-            let mut spans = choice.reply.spans();
+            let mut spans = choice.feedback.spans();
             assert!(spans.any(|it| it.text.contains("FAQ") && it.text.contains(expected)));
         }
     }
@@ -92,7 +92,7 @@ fn true_or_false_ends_each_demonstration_with_an_assertion() {
 #[test]
 fn true_or_false_links_all_feedback_to_one_step_of_the_first_part() {
     let linked_step = |choice: &Choice| {
-        let targets = choice.reply.spans().filter_map(|span| match &span.link {
+        let targets = choice.feedback.spans().filter_map(|span| match &span.link {
             Some(Link::Lesson(target)) => Some(target.clone()),
             _ => None,
         });

@@ -25,7 +25,7 @@ fn submissions_get_the_same_grades_with_the_current_lessons() {
             for lesson in translations(&homework.lesson) {
                 let submission = homework.step_submission(step).unwrap();
                 let grade = submission.grade(&lesson).unwrap();
-                let (verdict, actions, hash) = (grade.is_reached, grade.actions, grade.fingerprint);
+                let (verdict, actions, hash) = (grade.is_reached, grade.actions, grade.trace_hash);
                 let actual = format!("{verdict} {actions} {hash:016x}");
                 assert_eq!(actual, expected, "{}, step {}", lesson.title, step + 1);
             }
@@ -47,7 +47,7 @@ fn stored_scores_and_the_same_answers_give_the_same_results() {
             let mut repeated = QuizScore::from_text("", &lesson);
             for (index, step) in lesson.steps.iter().enumerate() {
                 if let Some(question) = &step.question {
-                    repeated.record(index, question.choices[0].is_right);
+                    repeated.record(index, question.choices[0].is_correct);
                 }
             }
             repeated.finish();

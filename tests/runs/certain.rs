@@ -58,9 +58,9 @@ fn assert_downtime_agrees(name: &str, session: &Session) -> u64 {
         what_if.advance(100_000);
     }
     let rows = what_if.report().rows;
-    let row = rows.iter().find(|row| row.figure == Metric::Leaderless);
+    let row = rows.iter().find(|row| row.metric == Metric::Downtime);
     assert_eq!(
-        row.expect(name).written[0],
+        row.expect(name).formatted[0],
         format_duration(downtime),
         "{name}"
     );
@@ -86,14 +86,14 @@ fn assert_downtime_agrees(name: &str, session: &Session) -> u64 {
         );
         let header = |session: &Session| frame(session).vitals.writes;
         session.seek(from.after(us / 2));
-        let expected = WriteAvailability::NoneFor(us / 2);
+        let expected = WriteAvailability::Unavailable(us / 2);
         assert_eq!(header(&session), expected, "{name}");
         session.seek_step(outage.from.step - 1);
-        assert_eq!(header(&session), WriteAvailability::Possible, "{name}");
+        assert_eq!(header(&session), WriteAvailability::Available, "{name}");
         if let Some(to) = outage.to {
             assert_eq!(u64::from(band.to), to.time.0, "{name}");
             session.seek_position(to);
-            assert_eq!(header(&session), WriteAvailability::Possible, "{name}");
+            assert_eq!(header(&session), WriteAvailability::Available, "{name}");
         }
     }
     downtime
@@ -192,7 +192,7 @@ fn status_line_explains_blocked_writes_despite_a_leader() {
         let session = run_script(&format!(
             "start 3 members seed 7\nwait until leader\nwait 300ms\n{actions}\nwait 60ms"
         ));
-        let status = Names::default().plain_text(&frame(&session).sentence);
+        let status = Names::default().plain_text(&frame(&session).status_line);
         assert!(status.contains(expected), "{actions}: {status}");
     }
 }
@@ -346,7 +346,7 @@ wait until entry 2 is synced at infra1 infra2";
     let assess = |script: &str| certainty_diagram(&run_script(script), Index(2), Term(1)).unwrap();
     let open = assess(until_copied);
     assert_eq!(
-        open.answer,
+        open.headline,
         "Not durable: survives 3 of 3 failure scenarios"
     );
     let remark = &open.remark;
@@ -355,7 +355,7 @@ wait until entry 2 is synced at infra1 infra2";
         "{until_copied}\nwait until entry 2 is synced at infra3"
     ));
     assert_eq!(
-        later.answer,
+        later.headline,
         "Not durable: survives 1 of 3 failure scenarios"
     );
 }
@@ -443,7 +443,7 @@ fn reported_outages_and_lost_writes_hold_in_random_runs() {
         let case = Case {
             seed,
             members: 3 + (seed % 3) as usize,
-            events: 1_500,
+            steps: 1_500,
             profile,
             rules: Rules::all(),
         };

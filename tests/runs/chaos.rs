@@ -29,7 +29,7 @@ fn no_profile_causes_a_violation() {
             let case = Case {
                 seed,
                 members: 3 + 2 * (seed % 2) as usize,
-                events: 1500,
+                steps: 1500,
                 profile,
                 rules: Rules::all(),
             };
@@ -162,7 +162,7 @@ fn liveness_check_waits_for_pending_removals() {
         let schedule = FaultSchedule {
             options: WorldOptions::with_members(5),
             seed: 7,
-            deeds: vec![TimedAction {
+            actions: vec![TimedAction {
                 time,
                 action: remove_member(NodeId(5), NodeId(1)),
             }],
@@ -190,7 +190,7 @@ fn member_removal_survives_a_crash_of_the_remaining_member() {
                     ..WorldOptions::with_members(2)
                 },
                 seed: 7,
-                deeds: vec![
+                actions: vec![
                     timed(0, remove_member(NodeId(2), NodeId(1))),
                     timed(crash, Action::Crash { member: NodeId(1) }),
                 ],
@@ -211,7 +211,7 @@ fn chaos_covers_workloads_watches_leases_and_serializable_reads() {
         let case = Case {
             seed,
             members: 3,
-            events: 2000,
+            steps: 2000,
             profile: Profile::Everything,
             rules: Rules::all(),
         };

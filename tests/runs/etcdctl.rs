@@ -562,9 +562,9 @@ proptest! {
         for (line, input) in &lines {
             let keys = ["a".to_owned(), "Grüße".to_owned()];
             let completion = shell.complete(line, &keys);
-            prop_assert!(line.is_char_boundary(completion.from));
+            prop_assert!(line.is_char_boundary(completion.start));
             let _ = completion.common_prefix();
-            if let LineResult::Begun(mut process, _) = shell.enter(line) {
+            if let LineResult::Started(mut process, _) = shell.enter(line) {
                 let _ = process.write_stdin("a\n\nput a b\n\n\n");
                 for line in input {
                     let _ = process.write_stdin(&format!("{line}\n"));

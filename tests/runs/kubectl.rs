@@ -40,7 +40,7 @@ fn run_with_interruption(world: &mut World, line: &str, interrupt: impl Fn(&mut 
     while let Some(result) = pending {
         match result {
             LineResult::Done(printed, _) => output.append(printed),
-            LineResult::Begun(mut process, mut effects) => {
+            LineResult::Started(mut process, mut effects) => {
                 output.append(effects.output);
                 if let Some(action) = process.take_action() {
                     world.act(action).unwrap();
@@ -70,7 +70,7 @@ fn run_with_interruption(world: &mut World, line: &str, interrupt: impl Fn(&mut 
         shell.env.sync_with(world);
         pending = shell.advance();
     }
-    output.texts.into_iter().map(|(_, text)| text).collect()
+    output.chunks.into_iter().map(|(_, text)| text).collect()
 }
 
 #[test]

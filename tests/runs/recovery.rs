@@ -40,7 +40,7 @@ fn event_lists(script: &str) -> [String; 2] {
     let recent = frame
         .recent
         .iter()
-        .map(|it| frame.names.plain_text(&it.sentence) + "\n");
+        .map(|it| frame.names.plain_text(&it.description) + "\n");
     [
         String::from_utf8(cli.wait_with_output().unwrap().stdout).unwrap(),
         recent.collect(),
@@ -109,7 +109,7 @@ fn graceful_stop_is_not_called_a_crash() {
     );
     let notes: Vec<_> = frame(&session).members.iter().map(|it| it.note).collect();
     assert_eq!(notes, ["leader", "crashed", "stopped"]);
-    assert!(<dyn Scene>::playhead_words(&session).contains("marker: infra3 shut down"));
+    assert!(<dyn Scene>::describe_playhead(&session).contains("marker: infra3 shut down"));
     let [removal, _] =
         event_lists("start 3 members\ntime-out infra1\nwait 9s\nremove infra3 via infra1\nwait 2s");
     assert!(removal.contains("infra3 shut down"), "{removal}");
@@ -174,7 +174,7 @@ fn only_a_complete_recovery_with_all_rules_accounts_for_lost_writes() {
         assert_eq!(frame.vitals.violated, !is_explained, "{script}");
         for text in event_lists(&script)
             .into_iter()
-            .chain([frame.names.plain_text(&frame.sentence)])
+            .chain([frame.names.plain_text(&frame.status_line)])
         {
             assert_eq!(
                 text.matches("discarded the writes").count(),

@@ -138,11 +138,11 @@ fn lesson_accepts_the_restore_as_homework_with_and_without_the_flags() {
             let (mut session, played) = play(&lesson).unwrap();
             let mut guide = Guide::new(lesson, played, &mut session);
             guide.open_step(STEP, &mut session);
-            assert_eq!(guide.phase(), StepPhase::Doing);
+            assert_eq!(guide.phase(), StepPhase::Solving);
 
             let mut shell = Shell::new();
             shell.env.sync_with(session.world());
-            let LineResult::Begun(_, mut effects) = shell.enter(command) else {
+            let LineResult::Started(_, mut effects) = shell.enter(command) else {
                 panic!("`{command}` doesn't run");
             };
             let (next, start) = (session.world().next_process_id(), |_| unreachable!());

@@ -373,7 +373,7 @@ fn paused_etcd_is_killed_so_that_the_pod_can_restart() {
     let mut shell = Shell::new();
     shell.env.sync_with(session.world());
     let mut next = Some(shell.enter(&format!("rm {MANIFEST}")));
-    while let Some(LineResult::Begun(mut process, _)) = next {
+    while let Some(LineResult::Started(mut process, _)) = next {
         session.act(process.take_action().unwrap()).unwrap();
         shell.env.sync_with(session.world());
         next = shell.advance();

@@ -24,7 +24,7 @@ fn combined_hash(members: usize) -> u64 {
         let case = Case {
             seed,
             members,
-            events: 400,
+            steps: 400,
             profile: Profile::Everything,
             rules: Rules::all(),
         };

@@ -67,9 +67,9 @@ fn capture_svg(root: &Element, exclude: &str) -> Option<SvgFragment> {
             right: bounds.right.min(size.0),
             bottom: bounds.bottom.min(size.1),
         },
-        ground: page.get("background-color"),
-        ink: page.get("color"),
-        face: page.get("font-family"),
+        background: page.get("background-color"),
+        foreground: page.get("color"),
+        font_family: page.get("font-family"),
     })
 }
 

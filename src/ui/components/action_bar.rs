@@ -29,8 +29,8 @@ pub fn command_button(selection: &Selection, view: &CommandView, origin: ViewId)
     // A command and its inverse share a Yew key, so the button keeps the focus when it toggles.
     let key = view.command.undone_command().unwrap_or(view.command) as u64;
     html! {
-        <button {key} type="button" class="btn" aria-disabled={view.refused.is_some().to_string()}
-            title={view.refused.clone()} {onclick}>{selection.command_button_label(view)}</button>
+        <button {key} type="button" class="btn" aria-disabled={view.disabled_reason.is_some().to_string()}
+            title={view.disabled_reason.clone()} {onclick}>{selection.command_button_label(view)}</button>
     }
 }
 
@@ -67,8 +67,8 @@ pub fn direction_picker(selected: Direction, from: Address, to: Address) -> Html
     };
     let choices = [
         (Direction::Both, tr!("way.both").to_owned()),
-        (Direction::There, arrow(from, to)),
-        (Direction::Back, arrow(to, from)),
+        (Direction::Forward, arrow(from, to)),
+        (Direction::Reverse, arrow(to, from)),
     ];
     let buttons = choices.into_iter().map(|(way, text)| {
         segment_button(text, way == selected, PlayerMessage::SetLinkDirection(way))

@@ -24,7 +24,7 @@ pub fn entry_history_table(
         html! {
             <tr data-member={copy.member.to_string()}>
                 <th scope="row" class="name" style={term_style(copy.term)}>{names.member(copy.member)}</th>
-                <td>{moment(copy.received)}</td><td>{moment(copy.stored)}</td>
+                <td>{moment(copy.received)}</td><td>{moment(copy.persisted)}</td>
                 <td>{moment(copy.committed)}</td><td>{moment(copy.applied)}</td>
             </tr>
         }

@@ -25,21 +25,18 @@ pub enum LegendSymbol {
     Term,
     Request,
     /// A response message.
-    #[doc(alias = "Response")]
-    Answer,
+    Response,
     /// The cross at the place where a message was dropped.
     LostMessage,
     Committed,
     /// A log entry that is persisted but not yet committed.
-    #[doc(alias = "Persisted")]
-    Stored,
+    Persisted,
     /// A running Kubernetes Pod, drawn as a storefront with a customer outside.
     Pod,
     /// A Kubernetes Pod that is not running, drawn as the outline of a storefront with a customer outside.
     Unanswered,
     /// A heartbeat, or another routine message.
-    #[doc(alias = "Heartbeat")]
-    Alive,
+    Heartbeat,
     /// The value of an etcd key as a member has applied it, shown inside that member's circle.
     Value,
     /// The quorum meter: a row of dots that counts votes or acknowledgements, with a tick mark at the number needed.
@@ -61,11 +58,11 @@ impl LegendSymbol {
         LegendSymbol::Value,
         LegendSymbol::Meter,
         LegendSymbol::Request,
-        LegendSymbol::Answer,
+        LegendSymbol::Response,
         LegendSymbol::LostMessage,
-        LegendSymbol::Alive,
+        LegendSymbol::Heartbeat,
         LegendSymbol::Committed,
-        LegendSymbol::Stored,
+        LegendSymbol::Persisted,
         LegendSymbol::Unsynced,
         LegendSymbol::NoOp,
     ];
@@ -95,7 +92,7 @@ impl LegendSymbol {
         match self {
             LegendSymbol::Pod => (storefront(true), key!("marks.pod")),
             LegendSymbol::Unanswered => (storefront(false), key!("marks.unanswered")),
-            LegendSymbol::Alive => {
+            LegendSymbol::Heartbeat => {
                 let dot = html! { <g class="flight dot"><circle r="4" /></g> };
                 (member("follower", dot), key!("marks.alive"))
             }
@@ -134,7 +131,7 @@ impl LegendSymbol {
                 (member("follower", term), key!("marks.term"))
             }
             LegendSymbol::Request => (message("request", EXAMPLE_VALUE), key!("marks.request")),
-            LegendSymbol::Answer => (message("", "✓"), key!("marks.answer")),
+            LegendSymbol::Response => (message("", "✓"), key!("marks.answer")),
             LegendSymbol::LostMessage => {
                 let cross = html! { <g class="loss"><path d="M-6 -6L6 6M6 -6L-6 6" /></g> };
                 (member("follower", cross), key!("marks.lost-message"))
@@ -148,7 +145,7 @@ impl LegendSymbol {
                     key!("marks.no-op"),
                 )
             }
-            LegendSymbol::Stored => (cell("stored"), key!("marks.stored")),
+            LegendSymbol::Persisted => (cell("stored"), key!("marks.stored")),
         }
     }
 }

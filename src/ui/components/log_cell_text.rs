@@ -72,7 +72,7 @@ pub fn cell_aria_label(index: u64, cell: &LogCell) -> String {
 fn state_attribute_and_label(state: CellState) -> (&'static str, Key) {
     match state {
         CellState::Committed => ("committed", key!("log.committed")),
-        CellState::Stored => ("stored", key!("log.stored")),
+        CellState::Persisted => ("stored", key!("log.stored")),
         CellState::Unsynced => ("unsynced", key!("log.unsynced")),
         CellState::Missing => ("missing", key!("log.missing")),
         CellState::Snapshot => ("snapshot", key!("log.snapshot")),

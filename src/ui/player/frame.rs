@@ -57,10 +57,10 @@ impl SharedFrame {
         self.faulty_links.set_if_changed(frame.links);
         self.unstarted_members.set_if_changed(frame.unstarted);
         self.faults.set_if_changed(frame.faults);
-        Shared::reconcile_list(&mut self.messages_in_flight, frame.flights, |f| f.id);
+        Shared::reconcile_list(&mut self.messages_in_flight, frame.messages, |f| f.id);
         Shared::reconcile_list(&mut self.lost_messages, frame.losses, |l| l.flight.id);
         Shared::reconcile_list(&mut self.clients, frame.clients, |c| c.id);
-        self.status_line.set_if_changed(frame.sentence);
+        self.status_line.set_if_changed(frame.status_line);
         self.log_range = (frame.log.first, frame.log.last);
         self.certain_index = frame.log.certain;
         Shared::reconcile_list(&mut self.log_rows, frame.log.rows, |r| r.member);

@@ -210,8 +210,8 @@ impl Player {
     /// Returns a message for the user if the run is too long to replay or to fit in a link.
     pub fn share_fragment(&self) -> Result<String, String> {
         let saved = self.session.save_branch();
-        saved.check().map_err(|error| error.wording())?;
-        saved.to_link().map_err(|error| error.wording())
+        saved.check().map_err(|error| error.localize())?;
+        saved.to_link().map_err(|error| error.localize())
     }
 
     /// Replaces the session and returns the old one. Keeps the speed, the permissions and [`Player::status`], which the
@@ -274,7 +274,7 @@ impl Player {
     pub fn switch_branch(&mut self, id: BranchId) {
         match self.session.switch_branch(id) {
             Ok(()) => (self.status, self.error) = (None, None),
-            Err(error) => self.status = Some(error.wording()),
+            Err(error) => self.status = Some(error.localize()),
         }
     }
 

@@ -23,9 +23,9 @@ const fn seconds_spec(name: Key, min: i64) -> NumberSpec {
     NumberSpec {
         name,
         unit: Unit::Seconds,
-        usual: 1_000_000,
-        least: min,
-        most: HOUR_US,
+        default: 1_000_000,
+        min: min,
+        max: HOUR_US,
     }
 }
 
@@ -75,9 +75,9 @@ impl Selection {
 
     /// Returns the text for a parameter's input field: the entered text, or else the default value.
     pub fn input_value(&self, parameter: Parameter) -> String {
-        let spec = parameter.knob();
+        let spec = parameter.spec();
         let typed = self.inputs.get(&parameter).cloned();
-        typed.unwrap_or_else(|| spec.unit.format(spec.usual))
+        typed.unwrap_or_else(|| spec.unit.format(spec.default))
     }
 
     /// Builds the simulation action for a command, from the entered parameters, duration and start time.
@@ -88,7 +88,7 @@ impl Selection {
         let parameters = command.parameters().iter();
         let typed = parameters.filter_map(|key| Some((*key, self.inputs.get(key)?)));
         let values: Result<Vec<(Parameter, i64)>, String> = typed
-            .map(|(parameter, text)| Ok((parameter, parse_number_input(text, &parameter.knob())?)))
+            .map(|(parameter, text)| Ok((parameter, parse_number_input(text, &parameter.spec())?)))
             .collect();
         let mut action =
             commands::build_action(world, self.target, self.direction, command, &values?);
@@ -126,18 +126,18 @@ pub fn parse_number_input(text: &str, spec: &NumberSpec) -> Result<i64, String> 
         let (name, unit) = (tr(spec.name), spec.unit);
         let text = text.trim();
         match error {
-            NumberError::NoNumber => tr!(
+            NumberError::NotANumber => tr!(
                 "knob.no-number",
                 text = text,
                 name = name,
-                example = unit.format(spec.usual)
+                example = unit.format(spec.default)
             ),
             NumberError::OutOfRange => tr!(
                 "knob.range",
                 text = text,
                 name = name,
-                least = unit.format(spec.least),
-                most = unit.format(spec.most)
+                least = unit.format(spec.min),
+                most = unit.format(spec.max)
             ),
         }
     })

@@ -97,7 +97,7 @@ impl Player {
     pub fn advance_time_slice(&mut self, wall_us: u64, should_yield: &dyn Fn() -> bool) -> u64 {
         if let Some(incident) = &mut self.incident {
             let faster = self.playback.speed.relative_to_default();
-            if self.playback.rate() > 0.0 && !incident.pass(wall_us, faster) {
+            if self.playback.rate() > 0.0 && !incident.advance(wall_us, faster) {
                 self.playback.is_playing = false;
             }
             return 0;
@@ -181,7 +181,7 @@ impl Player {
         let rate = self.playback.rate();
         match &self.incident {
             Some(incident) if rate > 0.0 => {
-                incident.pace().0 * self.playback.speed.relative_to_default()
+                incident.speed().0 * self.playback.speed.relative_to_default()
             }
             _ => rate,
         }
@@ -215,19 +215,19 @@ impl Player {
         let until = |at: SimTime| at.since(self.scene().position().time) as f64 / rate;
         if let Some(incident) = &self.incident {
             return NextChanges {
-                until_role_change_ms: Some(until(incident.pace().1)),
+                until_role_change_ms: Some(until(incident.speed().1)),
                 until_log_change_ms: None,
             };
         }
         let role_changes = self
             .models
             .predicted_events
-            .turn
+            .next_election_change
             .into_iter()
             .chain(self.pacing.idle_until);
         NextChanges {
             until_role_change_ms: role_changes.min().map(until),
-            until_log_change_ms: self.models.predicted_events.news.map(until),
+            until_log_change_ms: self.models.predicted_events.next_log_change.map(until),
         }
     }
 

@@ -185,7 +185,7 @@ impl Player {
         };
         self.trim_messages_at_speed_change();
         frame
-            .flights
+            .messages
             .append(&mut self.models.predicted_events.flights);
         frame
     }
@@ -230,7 +230,7 @@ impl Player {
     /// Returns whether the displayed duration of the current write outage is noticeably out of date. The duration grows
     /// even when no simulation event happens.
     fn is_outage_duration_stale(&self) -> bool {
-        let WriteAvailability::NoneFor(us) = self.models.frame.vitals.writes else {
+        let WriteAvailability::Unavailable(us) = self.models.frame.vitals.writes else {
             return false;
         };
         let grown = self.scene().position().time.since(self.models.frame.time);

@@ -48,7 +48,7 @@ fn view_main(document: &LessonDocument, group: String, next: Option<&LessonDocum
         .zip(step_takeaways(source));
     let conclusions = endings.map(|(epilogue, moral)| {
         let moral = moral.map(|moral| {
-            html! { <p>{view_spans(&moral.rule)}{" "}{view_spans(&moral.promise)}</p> }
+            html! { <p>{view_spans(&moral.rule)}{" "}{view_spans(&moral.safety_property)}</p> }
         });
         (moral.is_some() || !epilogue.blocks.is_empty())
             .then(|| html! { <>{view_blocks(&epilogue)}{moral}</> })
@@ -66,7 +66,7 @@ fn view_main(document: &LessonDocument, group: String, next: Option<&LessonDocum
             </section>
             <article class="all">
                 {for lesson.steps.iter().zip(conclusions).map(|(step, conclusion)| view_step(step, conclusion))}
-                <section><details><summary>{tr!("lesson.known")}</summary><p>{view_backticked(&lesson.learn)}</p></details></section>
+                <section><details><summary>{tr!("lesson.known")}</summary><p>{view_backticked(&lesson.objective)}</p></details></section>
                 {view_key_terms(&introduced_terms(source), None)}
                 if let Some(next) = next {
                     <p class="next">
@@ -102,14 +102,14 @@ fn view_step(step: &Step, conclusion: Option<Html>) -> Html {
 
 /// Renders a quiz question with its choices. The correct answer is in a collapsed `<details>`.
 fn view_quiz(question: &Question, conclusion: Option<Html>) -> Html {
-    let right = question.choices.iter().filter(|choice| choice.is_right);
+    let right = question.choices.iter().filter(|choice| choice.is_correct);
     html! {
         <>
             {view_blocks(&question.text)}
             <ol>{for question.choices.iter().map(|choice| html! { <li>{view_spans(&choice.text)}</li> })}</ol>
             <details>
                 <summary>{tr!("lesson-page.answer")}</summary>
-                {for right.map(|choice| html! { <p><b>{view_spans(&choice.text)}</b>{" "}{view_inline(&choice.reply)}</p> })}
+                {for right.map(|choice| html! { <p><b>{view_spans(&choice.text)}</b>{" "}{view_inline(&choice.feedback)}</p> })}
                 {conclusion}
             </details>
         </>

@@ -35,7 +35,7 @@ pub(super) fn view_inline(text: &Text) -> Html {
     let blocks = text.blocks.iter().enumerate().map(|(i, block)| {
         let block = Text {
             blocks: vec![block.clone()],
-            marks: Vec::new(),
+            highlight_targets: Vec::new(),
         };
         html! { <>if i > 0 { {" "} }{view_spans(&block.spans().cloned().collect::<Vec<_>>())}</> }
     });
@@ -74,7 +74,7 @@ fn view_same_link_spans(run: &[StyledSpan]) -> Html {
     });
     match &run[0].link {
         None => html.collect(),
-        Some(Link::Mark(_)) => html! { <b>{for html}</b> },
+        Some(Link::Highlight(_)) => html! { <b>{for html}</b> },
         Some(Link::Lesson(target)) => {
             let href = match Link::split_lesson_target(target) {
                 (name, Some(step)) => app_url(&format!("lesson={name}&step={step}")),
@@ -124,8 +124,8 @@ pub(super) fn split_first_sentence(text: &str) -> (&str, &str) {
 /// Renders the translation of `key`, replacing each named placeholder with its `Html` from `values`.
 pub(super) fn tr_html(key: Key, values: &[(&str, Html)]) -> Html {
     let pieces = template_parts(key).map(|piece| match piece {
-        TemplatePart::Words(text) => html! { {text} },
-        TemplatePart::Place(name) => values
+        TemplatePart::Literal(text) => html! { {text} },
+        TemplatePart::Placeholder(name) => values
             .iter()
             .filter(|(key, _)| *key == name)
             .map(|(_, html)| html.clone())

@@ -122,7 +122,7 @@ fn lesson_page(kind: &'static str, document: &LessonDocument) -> SearchPage {
         kind,
         name: document.name.clone(),
         title: document.title(),
-        summary: lesson.learn.replace('`', ""),
+        summary: lesson.objective.replace('`', ""),
         keywords: Vec::new(),
         minutes: Some(lesson.minutes),
         sections: steps.map(|(step, end)| step_section(step, end)).collect(),
@@ -131,12 +131,12 @@ fn lesson_page(kind: &'static str, document: &LessonDocument) -> SearchPage {
 
 fn step_section(step: &Step, epilogue: &Text) -> SearchSection {
     let choices = step.question.iter().flat_map(|quiz| &quiz.choices);
-    let right = choices.clone().find(|choice| choice.is_right);
+    let right = choices.clone().find(|choice| choice.is_correct);
     SearchSection {
         heading: step.title.clone(),
         text: plain_text(&step.text),
         choices: choices.count(),
-        feedback: right.map(|it| plain_text(&it.reply)).unwrap_or_default(),
+        feedback: right.map(|it| plain_text(&it.feedback)).unwrap_or_default(),
         epilogue: plain_text(epilogue),
     }
 }

@@ -90,12 +90,12 @@ impl State {
 
 /// Shows the error of a failed branch operation in the panel, or clears the previous error on success.
 fn set_or_clear_error(result: Result<(), BranchError>, player: &mut Player) {
-    player.error = result.err().map(|e| (ViewId::Branches, e.wording()));
+    player.error = result.err().map(|e| (ViewId::Branches, e.localize()));
 }
 
 pub fn view(state: &State, player: &Player) -> Html {
     // Empty if the run has only one branch. The width is a dummy, since the list doesn't use pixel positions.
-    let branches = timeline::branches(&player.session, player.scene().whole(), 1);
+    let branches = timeline::branches(&player.session, player.scene().full_window(), 1);
     let (name, close) = (
         tr!("time.branches"),
         Navigation::ToggleView(ViewId::Branches),

@@ -31,14 +31,14 @@ fn view_stat(name: Html, key: &'static str, value: String) -> Html {
 /// Renders whether the cluster accepts writes, and how many more failures it tolerates.
 fn view_availability(vitals: &Vitals) -> Html {
     let (class, text) = match vitals.writes {
-        WriteAvailability::Possible => ("vital available", tr!("vital.available").to_owned()),
+        WriteAvailability::Available => ("vital available", tr!("vital.available").to_owned()),
         WriteAvailability::Starting => ("vital", tr!("vital.writes-starting").to_owned()),
-        WriteAvailability::NoneFor(us) => (
+        WriteAvailability::Unavailable(us) => (
             "vital warn",
             tr!("vital.unavailable", time = format_duration(us)),
         ),
     };
-    let is_available = vitals.writes == WriteAvailability::Possible;
+    let is_available = vitals.writes == WriteAvailability::Available;
     let tolerance = vitals.fault_tolerance().filter(|_| is_available);
     html! {
         <>
@@ -71,10 +71,10 @@ impl Memo for VitalsProps {
                 {view_availability(vitals)}
                 {view_stat(glossary_term_button(key!("word.term"), tr!("vital.term")), "term", display(vitals.term.0))}
                 {view_stat(glossary_term_button(key!("word.revision"), tr!("vital.revision")), "revision", display(vitals.revision))}
-                if !vitals.modified.is_empty() {
-                    <div class="vital warn" title={vitals.modified.join(", ")}>
+                if !vitals.disabled_rules.is_empty() {
+                    <div class="vital warn" title={vitals.disabled_rules.join(", ")}>
                         <span>{tr!("vital.modified")}</span>
-                        <b data-vital="modified">{vitals.modified.len()}</b>
+                        <b data-vital="modified">{vitals.disabled_rules.len()}</b>
                     </div>
                 }
             </section>

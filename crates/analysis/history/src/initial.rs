@@ -9,31 +9,29 @@ use std::collections::{BTreeMap, BTreeSet};
 /// The values that keys have before a history's first operation. By default, no key exists.
 #[derive(Clone, Default, Debug)]
 pub struct InitialValues {
-    /// The default initial value, set by the `--initial` command-line option. Entries in [`InitialValues::own`]
+    /// The default initial value, set by the `--initial` command-line option. Entries in [`InitialValues::per_key`]
     /// override it.
     ///
     /// It applies only to keys that some operation names directly, not to keys that merely lie in a range.
-    #[doc(alias = "default_value")]
-    pub all: Option<String>,
+    pub default_value: Option<String>,
     /// The keys that have their own initial value, mapped to that value (`--initial-of KEY=VALUE`).
-    #[doc(alias = "per_key")]
-    pub own: BTreeMap<String, String>,
+    pub per_key: BTreeMap<String, String>,
 }
 
 impl History {
     /// Sets the keys' initial values by adding a synthetic put for each key before the first operation.
     ///
     /// # Errors
-    /// Returns an error message if [`InitialValues::own`] has a key that no operation uses. The linearizability check
+    /// Returns an error message if [`InitialValues::per_key`] has a key that no operation uses. The linearizability check
     /// ignores operations that failed and reads whose outcome is unknown, so those don't count as uses.
     pub fn with_initial_values(mut self, initial: &InitialValues) -> Result<History, String> {
         let spans = self.operations.iter().flat_map(|o| o.input.spans());
         let spans: Vec<Span> = spans.collect();
         let keys = spans.iter().filter(|span| span.is_key());
-        let defaults =
-            keys.filter_map(|span| Some((span.start.clone(), initial.all.clone()?.into())));
+        let defaults = keys
+            .filter_map(|span| Some((span.start.clone(), initial.default_value.clone()?.into())));
         let mut values: BTreeMap<Bytes, Bytes> = defaults.collect();
-        for (name, value) in &initial.own {
+        for (name, value) in &initial.per_key {
             let key = Bytes::from(name.clone());
             if !spans.iter().any(|span| span.contains(&key)) {
                 return Err(format!("no checked operation uses the key {name}"));

@@ -69,7 +69,7 @@ pub fn align_clocks(logs: &mut [MemberLog]) {
         if ahead != 0 {
             log.records.iter_mut().for_each(|record| record.at -= ahead);
             log.member.clock_ahead_us = ahead;
-            log.member.clock_unsure_us = if is_bound { (max - min) / 2 } else { 0 };
+            log.member.clock_margin_us = if is_bound { (max - min) / 2 } else { 0 };
         }
     }
 }
@@ -255,7 +255,7 @@ fn connected_intervals(log: &MemberLog, peer: u64) -> Vec<(Timestamp, Option<Tim
             },
             LogEvent::Misses {
                 peer: missed,
-                why: PeerError::Ended | PeerError::Left | PeerError::Refused,
+                why: PeerError::ConnectionReset | PeerError::Closed | PeerError::Refused,
             } if missed == peer => {
                 if let Some((_, lost)) = intervals.last_mut() {
                     lost.get_or_insert(record.at);

@@ -272,7 +272,10 @@ pub fn find_episodes<'a>(
     }
     episodes.retain(|episode| {
         let why = episode.first_error();
-        let broke = matches!(why, PeerError::Ended | PeerError::Left | PeerError::Other);
+        let broke = matches!(
+            why,
+            PeerError::ConnectionReset | PeerError::Closed | PeerError::Other
+        );
         let is_last = end - episode.from < LOG_END_GRACE_US
             && end - processes[0].first().at > LOG_END_GRACE_US;
         !(is_last && broke && matches!(episode.lines[0].event, LogEvent::Misses { .. }))

@@ -86,7 +86,7 @@ const MESSAGE_RULES: &[MessageRule] = &[
         "the connection with * became inactive", "failed to get version", "cannot get the version of member", "failed to dial ", "failed to read ", "failed to write "],
         |parser| Some(LogEvent::Misses { peer: parser.peer_id()?, why: PeerError::classify(&parser.error_text()) })),
     // The buffer also fills up if the peer is reachable but slow.
-    (&["dropped internal Raft message"], |parser| (parser.field("remote-peer-active")? == "false").then_some(LogEvent::Misses { peer: parser.peer_id()?, why: PeerError::Silent })),
+    (&["dropped internal Raft message"], |parser| (parser.field("remote-peer-active")? == "false").then_some(LogEvent::Misses { peer: parser.peer_id()?, why: PeerError::Timeout })),
     (&["prober detected unhealthy status", "health check for peer "],
         |parser| Some(LogEvent::HasMissed { peer: parser.peer_id()?, why: PeerError::classify(&parser.error_text()) })),
     (&["rejected connection"], |parser| parser.parse_tls_rejection()),

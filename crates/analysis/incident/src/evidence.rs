@@ -111,7 +111,7 @@ impl<'a> IndexedLogs<'a> {
             return self.metadata.texts.get(id).to_owned();
         }
         let text = self.raw_text(line);
-        summarize_line(&text).map_or(text, |summary| summary.words)
+        summarize_line(&text).map_or(text, |summary| summary.message)
     }
 
     /// Returns a line as it is in the log file.

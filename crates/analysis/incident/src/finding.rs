@@ -30,8 +30,8 @@ pub enum FindingKind {
     /// The members' data is inconsistent (`CORRUPT` alarm). No member is named if etcd can't tell which is corrupt.
     Corrupt,
     /// The cluster lost quorum: too few members were running and connected.
-    #[doc(alias = "QuorumLost")]
-    NoMajority,
+    #[serde(rename = "NoMajority")]
+    QuorumLost,
     /// The database reached its quota, and writes were rejected (`NOSPACE` alarm).
     NoSpace,
     /// A process exited without logging anything.
@@ -39,25 +39,25 @@ pub enum FindingKind {
     /// A process exited with an error.
     Failed {
         /// The error message from the log.
-        #[doc(alias = "message")]
-        words: String,
+        #[serde(rename = "words")]
+        message: String,
         /// The number of consecutive failures with this message.
-        #[doc(alias = "count")]
-        times: u32,
+        #[serde(rename = "times")]
+        count: u32,
     },
     /// A member's process exited at a time that its log doesn't cover. Holds the connection error that its peers saw.
-    #[doc(alias = "Exited")]
-    Gone(PeerError),
+    #[serde(rename = "Gone")]
+    Exited(PeerError),
     /// A process was suspended for a while and then resumed.
     Paused,
     /// A network partition separated the finding's members from `others`.
-    #[doc(alias = "Partitioned")]
-    CutOff {
+    #[serde(rename = "CutOff")]
+    Partitioned {
         others: Vec<usize>,
         /// Whether a logged message between the two sides proves that the partition healed. If `false`, the partition
         /// either never healed or is assumed to have ended when connection attempts stopped failing.
-        #[doc(alias = "reconnected")]
-        heard: bool,
+        #[serde(rename = "heard")]
+        reconnected: bool,
     },
     /// A member briefly lost contact with the leader.
     LostContact,
@@ -65,8 +65,8 @@ pub enum FindingKind {
         /// The duration of the slowest fsync in microseconds, or the longest heartbeat gap if no slow fsync was logged.
         longest: i64,
         /// Whether etcd measured a slow fsync. If not, the slow disk is only suspected because heartbeats were late.
-        #[doc(alias = "measured")]
-        sure: bool,
+        #[serde(rename = "sure")]
+        measured: bool,
     },
     /// A process missed Raft ticks, because it got too little CPU time or was waiting for its disk.
     Starved {
@@ -79,23 +79,23 @@ pub enum FindingKind {
     /// - If `until` is set, the leader stepped down for lack of a quorum.
     LeaderLost,
     /// A member belongs to a different cluster (cluster ID mismatch).
-    #[doc(alias = "ClusterIdMismatch")]
-    Foreign,
+    #[serde(rename = "Foreign")]
+    ClusterIdMismatch,
     /// Members rejected incoming connections because of a TLS error, such as a bad certificate.
     Certificate {
         /// The host that the connections came from.
         address: String,
         /// The TLS error message from the log.
-        #[doc(alias = "error")]
-        why: String,
+        #[serde(rename = "why")]
+        error: String,
     },
     /// Peers couldn't connect to the finding's members.
     Unreachable {
         /// The peers whose connections failed.
         by: Vec<usize>,
         /// The kind of connection error that the peers logged.
-        #[doc(alias = "error")]
-        why: PeerError,
+        #[serde(rename = "why")]
+        error: PeerError,
     },
     /// A process shut down gracefully.
     Stopped {
@@ -103,8 +103,8 @@ pub enum FindingKind {
         signal: String,
     },
     /// Leadership was transferred to member `to` on request (`etcdctl move-leader`).
-    #[doc(alias = "LeadershipTransfer")]
-    Moved { to: usize },
+    #[serde(rename = "Moved")]
+    LeadershipTransfer { to: usize },
     /// A member was removed from the cluster.
     Removed,
     /// A member was added to the cluster.
@@ -112,26 +112,26 @@ pub enum FindingKind {
     /// A member's database was defragmented. The member serves no requests during defragmentation.
     Defragmented {
         /// The duration of the defragmentation, in microseconds.
-        #[doc(alias = "duration")]
-        took: i64,
+        #[serde(rename = "took")]
+        duration: i64,
     },
     SlowRequests {
         /// The latency of the slowest request, in microseconds, or 0 if the requests timed out.
         longest: i64,
         /// The number of warnings. etcd may log one request twice.
-        #[doc(alias = "count")]
-        times: u32,
+        #[serde(rename = "times")]
+        count: u32,
     },
     /// etcd measured clock skew between a member and its peers.
-    #[doc(alias = "ClockSkew")]
-    ClockWrong {
+    #[serde(rename = "ClockWrong")]
+    ClockSkew {
         /// The amount by which the member's clock was ahead, in microseconds. Negative if it was behind.
         by: i64,
     },
     /// The cluster was started. If the [`Finding`]'s `until` is set, its first member was started with
     /// `--force-new-cluster`, and its other members were removed by that.
-    #[doc(alias = "ClusterStarted")]
-    Began,
+    #[serde(rename = "Began")]
+    ClusterStarted,
 }
 
 impl FindingKind {
@@ -144,28 +144,28 @@ impl FindingKind {
         const INFERRED: bool = false;
         match self {
             FindingKind::Corrupt => ("corrupt", 9, AVAILABLE, LOGGED),
-            FindingKind::NoMajority => ("no majority", 8, AVAILABLE, INFERRED),
+            FindingKind::QuorumLost => ("no majority", 8, AVAILABLE, INFERRED),
             FindingKind::NoSpace => ("no space", 7, AVAILABLE, LOGGED),
             FindingKind::Failed { .. } => ("failed", 5, UNAVAILABLE, LOGGED),
-            FindingKind::Foreign => ("other cluster", 5, AVAILABLE, LOGGED),
+            FindingKind::ClusterIdMismatch => ("other cluster", 5, AVAILABLE, LOGGED),
             FindingKind::Certificate { .. } => ("certificate", 5, AVAILABLE, LOGGED),
             FindingKind::Killed => ("killed", 4, UNAVAILABLE, INFERRED),
-            FindingKind::Gone(_) => ("gone", 4, UNAVAILABLE, INFERRED),
+            FindingKind::Exited(_) => ("gone", 4, UNAVAILABLE, INFERRED),
             FindingKind::Paused => ("paused", 4, UNAVAILABLE, INFERRED),
-            FindingKind::CutOff { .. } => ("cut off", 4, UNAVAILABLE, INFERRED),
+            FindingKind::Partitioned { .. } => ("cut off", 4, UNAVAILABLE, INFERRED),
             FindingKind::LeaderLost => ("leader lost", 4, AVAILABLE, INFERRED),
             FindingKind::LostContact => ("lost contact", 3, AVAILABLE, INFERRED),
-            FindingKind::SlowDisk { sure, .. } => ("slow disk", 3, AVAILABLE, *sure),
+            FindingKind::SlowDisk { measured, .. } => ("slow disk", 3, AVAILABLE, *measured),
             FindingKind::Starved { .. } => ("starved", 3, AVAILABLE, INFERRED),
             FindingKind::Unreachable { .. } => ("unreachable", 3, AVAILABLE, LOGGED),
             FindingKind::Stopped { .. } => ("stopped", 2, UNAVAILABLE, LOGGED),
-            FindingKind::Moved { .. } => ("moved the lead", 2, AVAILABLE, LOGGED),
+            FindingKind::LeadershipTransfer { .. } => ("moved the lead", 2, AVAILABLE, LOGGED),
             FindingKind::Removed => ("removed", 2, UNAVAILABLE, LOGGED),
             FindingKind::Added => ("added", 2, AVAILABLE, LOGGED),
             FindingKind::Defragmented { .. } => ("defragmented", 2, AVAILABLE, LOGGED),
             FindingKind::SlowRequests { .. } => ("slow requests", 1, AVAILABLE, LOGGED),
-            FindingKind::ClockWrong { .. } => ("clock wrong", 1, AVAILABLE, LOGGED),
-            FindingKind::Began => ("began", 0, AVAILABLE, LOGGED),
+            FindingKind::ClockSkew { .. } => ("clock wrong", 1, AVAILABLE, LOGGED),
+            FindingKind::ClusterStarted => ("began", 0, AVAILABLE, LOGGED),
         }
     }
 
@@ -197,8 +197,10 @@ impl FindingKind {
     /// Returns the members that the finding mentions in addition to [`Finding::members`].
     pub fn other_members(&self) -> Vec<usize> {
         match self {
-            Self::CutOff { others, .. } | Self::Unreachable { by: others, .. } => others.clone(),
-            Self::Moved { to } => vec![*to],
+            Self::Partitioned { others, .. } | Self::Unreachable { by: others, .. } => {
+                others.clone()
+            }
+            Self::LeadershipTransfer { to } => vec![*to],
             _ => Vec::new(),
         }
     }
@@ -206,8 +208,8 @@ impl FindingKind {
     /// Returns the strings that were copied from the logs, so that they can be anonymized.
     pub fn quoted_texts_mut(&mut self) -> Vec<&mut String> {
         match self {
-            Self::Failed { words, .. } => vec![words],
-            Self::Certificate { address, why } => vec![address, why],
+            Self::Failed { message, .. } => vec![message],
+            Self::Certificate { address, error } => vec![address, error],
             _ => Vec::new(),
         }
     }
@@ -223,11 +225,11 @@ pub struct LeaderChange {
     /// The time of the new leader's election, or the end of the logs if there was none.
     pub at: Timestamp,
     /// The length of the leaderless period before `at`, in microseconds, or [`LeaderChange::UNKNOWN_GAP`].
-    #[doc(alias = "leaderless_us")]
-    pub without: i64,
+    #[serde(rename = "without")]
+    pub leaderless_us: i64,
     /// Whether the change was a graceful leadership transfer.
-    #[doc(alias = "graceful")]
-    pub in_order: bool,
+    #[serde(rename = "in_order")]
+    pub graceful: bool,
 }
 
 impl LeaderChange {
@@ -247,8 +249,8 @@ pub struct SnapshotCatchUp {
 /// A problem or event detected in a cluster's logs, such as a crash, a partition or a slow disk.
 #[derive(Clone, PartialEq, Debug, Serialize, Deserialize)]
 pub struct Finding {
-    #[doc(alias = "kind")]
-    pub what: FindingKind,
+    #[serde(rename = "what")]
+    pub kind: FindingKind,
     /// The affected members, as indices into `Incident::members`.
     pub members: Vec<usize>,
     /// The start time, or the earliest possible start if it isn't known exactly.
@@ -268,9 +270,9 @@ pub struct Finding {
 }
 
 impl Finding {
-    pub fn new(what: FindingKind, members: Vec<usize>, from: Timestamp) -> Finding {
+    pub fn new(kind: FindingKind, members: Vec<usize>, from: Timestamp) -> Finding {
         Finding {
-            what,
+            kind,
             members,
             from,
             from_latest: from,
@@ -320,13 +322,13 @@ impl Finding {
     /// Returns whether the logs show only that a leader was lost, but neither when nor why.
     pub(crate) fn is_unexplained_leader_loss(&self) -> bool {
         let is_plain =
-            self.what == FindingKind::LeaderLost && self.until.is_none() && self.members.len() == 1;
-        is_plain && self.change.is_some_and(|change| change.without <= 0)
+            self.kind == FindingKind::LeaderLost && self.until.is_none() && self.members.len() == 1;
+        is_plain && self.change.is_some_and(|change| change.leaderless_us <= 0)
     }
 
     /// Returns whether the finding is a start with `--force-new-cluster`.
     pub(crate) fn is_forced_new_cluster(&self) -> bool {
-        self.what == FindingKind::Began && self.until.is_some()
+        self.kind == FindingKind::ClusterStarted && self.until.is_some()
     }
 
     /// Returns whether the finding affects `member` at some time in `from..=until`.
@@ -356,11 +358,11 @@ impl Finding {
 
     /// Returns the sort key for reports: most severe first, then longest leaderless period, then earliest start.
     pub fn severity_sort_key(&self) -> (std::cmp::Reverse<(u8, i64)>, Timestamp) {
-        let unplanned = self.change.filter(|change| !change.in_order);
-        let weight = self.what.properties().1 + u8::from(unplanned.is_some());
+        let unplanned = self.change.filter(|change| !change.graceful);
+        let weight = self.kind.properties().1 + u8::from(unplanned.is_some());
         // A forced new cluster can lose data, like corruption.
         let weight = weight + 9 * u8::from(self.is_forced_new_cluster());
-        let without = unplanned.map_or(0, |change| change.without);
+        let without = unplanned.map_or(0, |change| change.leaderless_us);
         (std::cmp::Reverse((weight, without)), self.from)
     }
 }

@@ -85,8 +85,7 @@ use std::collections::{BTreeMap, BTreeSet};
 
 /// The period during which one member is leader in one term.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize, Deserialize)]
-#[doc(alias = "Leadership")]
-pub struct Reign {
+pub struct Leadership {
     /// The index of the leader in [`Incident::members`].
     pub leader: usize,
     /// The Raft term, or 0 if the logs don't show it.
@@ -106,8 +105,8 @@ pub struct Incident {
     /// The detected problems and events, most severe first.
     pub findings: Vec<Finding>,
     /// The tenure of each leader, in chronological order.
-    #[doc(alias = "leaderships")]
-    pub reigns: Vec<Reign>,
+    #[serde(rename = "reigns")]
+    pub leaderships: Vec<Leadership>,
     /// The timeline of each member's states, in the order of `members`.
     pub lanes: Vec<Vec<StateInterval>>,
     /// The vote requests and responses of all elections, sorted by send time.
@@ -115,8 +114,8 @@ pub struct Incident {
     /// The times of the first and last log lines.
     pub span: (Timestamp, Timestamp),
     /// The election timeout in microseconds, and whether it was logged rather than assumed.
-    #[doc(alias = "election_timeout")]
-    pub election: (i64, bool),
+    #[serde(rename = "election")]
+    pub election_timeout: (i64, bool),
     /// The heartbeat interval, in microseconds.
     pub heartbeat: i64,
     /// The largest number of voting members at any time, or 0 if the logs don't show it.
@@ -178,7 +177,7 @@ impl Reader {
             to => (evidence.from, to),
         };
         let files = self.files.iter().map(|file| file.name.clone()).zip(used);
-        let reigns = evidence.leaderships.iter().map(|led| Reign {
+        let reigns = evidence.leaderships.iter().map(|led| Leadership {
             leader: led.leader,
             term: led.term,
             from: led.from,
@@ -187,9 +186,9 @@ impl Reader {
         let mut incident = Incident {
             lanes: state_timeline::build_lanes(&evidence, &findings),
             votes: state_timeline::collect_votes(&evidence),
-            reigns: reigns.collect(),
+            leaderships: reigns.collect(),
             span,
-            election: (
+            election_timeout: (
                 evidence.election_timeout_us,
                 self.metadata.election_timeout_us > 0,
             ),

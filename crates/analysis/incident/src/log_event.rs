@@ -41,16 +41,16 @@ pub enum VoteReply {
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Debug, Serialize, Deserialize)]
 pub enum PeerError {
     /// The peer closed the connection cleanly (`EOF`), so it was shut down.
-    #[doc(alias = "Closed")]
-    Left,
+    #[serde(rename = "Left")]
+    Closed,
     /// The connection broke (`unexpected EOF`, `reset by peer`), so the peer's process has exited.
-    #[doc(alias = "ConnectionReset")]
-    Ended,
+    #[serde(rename = "Ended")]
+    ConnectionReset,
     /// The connection was refused: the peer's machine is up, but no process listens on the port.
     Refused,
     /// The peer didn't respond: a timeout, or no route to the host.
-    #[doc(alias = "Timeout")]
-    Silent,
+    #[serde(rename = "Silent")]
+    Timeout,
     /// The peer's host name can't be resolved.
     NoSuchHost,
     /// The TLS handshake failed because of a certificate.
@@ -65,7 +65,7 @@ impl PeerError {
     pub fn classify(error: &str) -> PeerError {
         let has = |patterns: &[&str]| patterns.iter().any(|part| error.contains(part));
         match error {
-            "EOF" => Self::Left,
+            "EOF" => Self::Closed,
             // One side uses no TLS or another TLS version, which isn't a certificate problem.
             _ if has(&["does not look like a TLS", "oversized record"]) => Self::Other,
             _ if has(&["unsupported version"]) => Self::Other,
@@ -76,11 +76,11 @@ impl PeerError {
             _ if has(&["failed to find local node", "failed to find member"]) => Self::Stopping,
             _ if has(&["permanently removed"]) => Self::Stopping,
             _ if has(&["connection refused"]) => Self::Refused,
-            _ if has(&["timeout", "Timeout", "timed out", "deadline"]) => Self::Silent,
-            _ if has(&["no route", "unreachable"]) => Self::Silent,
+            _ if has(&["timeout", "Timeout", "timed out", "deadline"]) => Self::Timeout,
+            _ if has(&["no route", "unreachable"]) => Self::Timeout,
             _ if has(&["no such host", "server misbehaving"]) => Self::NoSuchHost,
-            _ if has(&["(EOF)"]) => Self::Left,
-            _ if has(&["EOF", "reset by peer", "broken pipe"]) => Self::Ended,
+            _ if has(&["(EOF)"]) => Self::Closed,
+            _ if has(&["EOF", "reset by peer", "broken pipe"]) => Self::ConnectionReset,
             _ => Self::Other,
         }
     }

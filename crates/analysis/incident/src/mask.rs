@@ -15,7 +15,7 @@ pub fn mask(incident: &Incident) -> Incident {
     let mut masked = incident.clone();
     for (index, member) in masked.members.iter_mut().enumerate() {
         member.name = fake_name(index);
-        for url in &mut member.addresses {
+        for url in &mut member.peer_urls {
             *url = format!("http://{}:2380", fake_address(index));
         }
     }
@@ -23,7 +23,7 @@ pub fn mask(incident: &Incident) -> Incident {
         *file = format!("log-{}", index + 1);
     }
     let findings = masked.findings.iter_mut();
-    let quoted = findings.flat_map(|finding| finding.what.quoted_texts_mut());
+    let quoted = findings.flat_map(|finding| finding.kind.quoted_texts_mut());
     let lines = masked.quotes.iter_mut();
     let lines = lines.filter_map(|(key, line)| (key != QUOTES_KEY).then_some(line));
     for text in lines.chain(quoted) {
@@ -58,7 +58,7 @@ impl Anonymizer {
         let mut anonymizer = Anonymizer::default();
         for (index, member) in incident.members.iter().enumerate() {
             anonymizer.add(&member.name, fake_name(index));
-            for url in &member.addresses {
+            for url in &member.peer_urls {
                 anonymizer.add(url_host(url), fake_address(index));
             }
         }
@@ -188,7 +188,7 @@ mod tests {
     fn names_addresses_and_keys_are_replaced() {
         let member = |name: &str, url: &str| IncidentMember {
             name: name.to_owned(),
-            addresses: vec![url.to_owned()],
+            peer_urls: vec![url.to_owned()],
             ..IncidentMember::default()
         };
         let incident = Incident {

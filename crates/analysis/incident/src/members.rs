@@ -19,15 +19,15 @@ pub struct IncidentMember {
     /// The member name. If it isn't logged, the name of the container or log file, or the start of the ID.
     pub name: String,
     /// The member's peer URLs.
-    #[doc(alias = "peer_urls")]
-    pub addresses: Vec<String>,
+    #[serde(rename = "addresses")]
+    pub peer_urls: Vec<String>,
     /// Whether the input includes this member's own log.
     pub has_log: bool,
     /// The estimated amount by which the member's clock was ahead, in microseconds, or 0 if no skew was detected.
     pub clock_ahead_us: i64,
     /// The margin of error of `clock_ahead_us` in either direction, in microseconds.
-    #[doc(alias = "clock_margin_us")]
-    pub clock_unsure_us: i64,
+    #[serde(rename = "clock_unsure_us")]
+    pub clock_margin_us: i64,
 }
 
 impl IncidentMember {
@@ -97,7 +97,7 @@ fn merge_readded(logs: Vec<MemberLog>) -> Vec<MemberLog> {
     let mut ids: BTreeMap<u64, u64> = BTreeMap::new();
     for log in logs {
         let same = joined.iter_mut().find(|other| {
-            let urls = (&other.member.addresses, &log.member.addresses);
+            let urls = (&other.member.peer_urls, &log.member.peer_urls);
             other.member.name == log.member.name && urls.0.iter().any(|url| urls.1.contains(url))
         });
         let Some(same) = same else {
@@ -333,7 +333,7 @@ impl MemberDirectory {
         };
         log.id = id;
         log.member.id = hex;
-        log.member.addresses = self.urls_by_id.get(&id).cloned().unwrap_or_default();
+        log.member.peer_urls = self.urls_by_id.get(&id).cloned().unwrap_or_default();
         log
     }
 }

@@ -13,11 +13,9 @@ pub struct Outages {
     /// The possible outages, each from its earliest possible start to its latest possible end. Includes `certain`.
     pub possible: Vec<(Timestamp, Timestamp)>,
     /// Whether there may have been more downtime than `possible` covers.
-    #[doc(alias = "is_unbounded")]
-    pub is_open: bool,
+    pub is_unbounded: bool,
     /// Whether the last certain outage is still ongoing when the logs end.
-    #[doc(alias = "is_ongoing")]
-    pub lasts: bool,
+    pub is_ongoing: bool,
 }
 
 impl Outages {
@@ -29,7 +27,7 @@ impl Outages {
     /// Returns the upper bound on total write downtime, or `None` if the logs don't give one.
     pub fn max_downtime_us(&self) -> Option<i64> {
         let lengths = self.possible.iter().map(|(from, to)| to - from);
-        (!self.is_open).then(|| lengths.sum())
+        (!self.is_unbounded).then(|| lengths.sum())
     }
 }
 
@@ -42,12 +40,12 @@ impl Incident {
         // Logs with only warnings show no elections, and a single member may have been paused and missed some.
         let logs = self.members.iter().filter(|member| member.has_log).count();
         let is_logged = |finding: &Finding| {
-            let change = finding.change.filter(|change| !change.in_order)?;
+            let change = finding.change.filter(|change| !change.graceful)?;
             Some(self.members[change.before].has_log && !finding.is_unexplained_leader_loss())
         };
         let are_logged = self.findings.iter().filter_map(is_logged).min();
-        outages.is_open |= 2 * logs < self.voters.max(3) && are_logged != Some(true);
-        outages.is_open |= self.reigns.iter().all(|reign| reign.term == 0);
+        outages.is_unbounded |= 2 * logs < self.voters.max(3) && are_logged != Some(true);
+        outages.is_unbounded |= self.leaderships.iter().all(|reign| reign.term == 0);
         for times in [&mut outages.certain, &mut outages.possible] {
             times.shared_sort();
             times.dedup_by(|next, last| {
@@ -61,46 +59,47 @@ impl Incident {
 
     /// Returns the index of the member that was most recently elected leader as of `at`.
     pub fn leader_at(&self, at: Timestamp) -> Option<usize> {
-        let reign = self.reigns.iter().rfind(|reign| reign.from <= at)?;
+        let reign = self.leaderships.iter().rfind(|reign| reign.from <= at)?;
         Some(reign.leader)
     }
 
     fn add_outage_from(&self, finding: &Finding, outages: &mut Outages) {
         use FindingKind::*;
-        let (election, (start, end), count) = (self.election.0, self.span, finding.members.len());
+        let (election, (start, end), count) =
+            (self.election_timeout.0, self.span, finding.members.len());
         let leader = self.leader_at(finding.from_latest);
         let leads = leader.is_some_and(|leader| finding.members.contains(&leader));
         let (mut until, mut earliest) = (finding.until, finding.until_earliest);
         // The time from which the outage is certain, or `None` if it is only possible.
-        let certain = match (&finding.what, finding.change) {
-            (_, Some(change)) if change.in_order => return,
+        let certain = match (&finding.kind, finding.change) {
+            (_, Some(change)) if change.graceful => return,
             (_, Some(change)) => {
                 (until, earliest) = (change.next.map(|_| change.at), None);
                 // A saved incident may use 0 for an unknown gap.
-                outages.is_open |= change.without == 0;
-                (change.without > 0).then(|| change.at - change.without)
+                outages.is_unbounded |= change.leaderless_us == 0;
+                (change.leaderless_us > 0).then(|| change.at - change.leaderless_us)
             }
-            (NoMajority | NoSpace, _) => Some(finding.from_latest),
+            (QuorumLost | NoSpace, _) => Some(finding.from_latest),
             (Paused, _) if leads => Some(finding.from_latest),
             (Corrupt | LeaderLost | SlowRequests { longest: 0, .. }, _) => None,
             (Unreachable { .. }, _) if leads || 2 * count >= self.voters.max(3) => None,
             _ => return,
         };
         // Members notice a lost leader or follower after one or two election timeouts. Requests time out even later.
-        let unnoticed = match &finding.what {
+        let unnoticed = match &finding.kind {
             LeaderLost if count == 1 => 2 * election,
             SlowRequests { .. } => 5 * SECOND + 2 * election,
-            CutOff { .. } | Paused | Unreachable { .. } => election,
+            Partitioned { .. } | Paused | Unreachable { .. } => election,
             kind => election * i64::from(kind.is_slow_member()),
         };
         let (from, to) = (finding.from - unnoticed, until.unwrap_or(end));
         outages.possible.push((from.max(start).min(to), to));
         // The outage may have begun long before the logs start, or ended long after they end.
-        outages.is_open |= from <= start || until.is_none() || earliest.is_some() && to >= end;
+        outages.is_unbounded |= from <= start || until.is_none() || earliest.is_some() && to >= end;
         if let Some(from) = certain {
             let certain_until = earliest.unwrap_or(to).max(from);
             outages.certain.push((from, certain_until));
-            outages.lasts |= until.is_none();
+            outages.is_ongoing |= until.is_none();
         }
     }
 }

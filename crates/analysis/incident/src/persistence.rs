@@ -70,17 +70,17 @@ impl Incident {
         // Timestamps within about 2,000 years of 1970 can be added without overflow.
         const VALID_TIMES: std::ops::Range<Timestamp> = -(1 << 56)..1 << 56;
         let mut members: Vec<usize> = Vec::new();
-        let mut times = vec![self.span.0, self.span.1, self.election.0];
+        let mut times = vec![self.span.0, self.span.1, self.election_timeout.0];
         for finding in &self.findings {
             members.extend(&finding.members);
-            members.extend(finding.what.other_members());
+            members.extend(finding.kind.other_members());
             members.extend(finding.change.iter().map(|change| change.before));
             members.extend(finding.change.iter().filter_map(|change| change.next));
             times.extend([finding.from, finding.from_latest]);
             times.extend(finding.until.into_iter().chain(finding.until_earliest));
-            times.extend(finding.change.iter().flat_map(|c| [c.at, c.without]));
+            times.extend(finding.change.iter().flat_map(|c| [c.at, c.leaderless_us]));
         }
-        for reign in &self.reigns {
+        for reign in &self.leaderships {
             members.push(reign.leader);
             times.push(reign.from);
         }

@@ -8,8 +8,7 @@ use super::stamp::{self, Timestamp};
 pub struct LineSummary {
     pub at: Option<Timestamp>,
     pub is_warning: bool,
-    #[doc(alias = "message")]
-    pub words: String,
+    pub message: String,
 }
 
 /// Summarizes a raw log line. Returns `None` if its format isn't recognized, in which case it should be shown in full.
@@ -29,7 +28,7 @@ pub fn summarize_message(line: &str, position: u8) -> Option<LineSummary> {
         LineSummary {
             at,
             is_warning: message.level > Level::Info,
-            words: message.text_with_error(),
+            message: message.text_with_error(),
         }
     })
 }
@@ -52,7 +51,7 @@ mod tests {
         let summary = summarize_line(line).unwrap();
         assert_eq!(summary.formatted_time(), "20:13:20.502");
         assert!(summary.is_warning);
-        assert_eq!(summary.words, "lost it: EOF");
+        assert_eq!(summary.message, "lost it: EOF");
         assert_eq!(summarize_line("Dear diary"), None);
     }
 }

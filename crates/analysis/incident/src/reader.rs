@@ -24,11 +24,9 @@ const UNINTERESTING_LINE_INTERVAL_US: i64 = 250_000;
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub enum ReadError {
     /// The input exceeds [`MAX_TOTAL_BYTES`] or [`MAX_FILES`].
-    #[doc(alias = "LimitExceeded")]
-    TooMuch,
+    LimitExceeded,
     /// The named gzip file is corrupt.
-    #[doc(alias = "Corrupt")]
-    Damaged(String),
+    Corrupt(String),
 }
 
 #[derive(Clone, Debug, Default)]
@@ -131,10 +129,10 @@ impl Reader {
     /// Starts reading a new file.
     ///
     /// # Errors
-    /// Returns [`ReadError::TooMuch`] if [`MAX_FILES`] files have already been read.
+    /// Returns [`ReadError::LimitExceeded`] if [`MAX_FILES`] files have already been read.
     pub fn begin_file(&mut self, name: &str) -> Result<(), ReadError> {
         if self.files.len() >= MAX_FILES {
-            return Err(ReadError::TooMuch);
+            return Err(ReadError::LimitExceeded);
         }
         self.bytes_read
             .push(self.bytes_read.last().copied().unwrap_or(0));
@@ -173,7 +171,7 @@ impl Reader {
         if let Some(total) = self.bytes_read.last_mut() {
             *total += read;
             if *total > MAX_TOTAL_BYTES {
-                return Err(ReadError::TooMuch);
+                return Err(ReadError::LimitExceeded);
             }
         }
         Ok(())
@@ -212,7 +210,7 @@ impl Reader {
 
     fn damaged_error(&self) -> ReadError {
         let file = self.files.last();
-        ReadError::Damaged(file.map_or_else(String::new, |file| file.name.clone()))
+        ReadError::Corrupt(file.map_or_else(String::new, |file| file.name.clone()))
     }
 
     fn handle_line(&mut self, line: &str) {

@@ -12,12 +12,12 @@ pub fn json_report(incident: &Incident) -> Value {
     let findings = incident.findings.iter().zip(text).map(|(finding, text)| {
         let mut value = finding_json(incident, finding);
         value["sentence"] = text.full_text().into();
-        if !text.next.is_empty() {
-            value["look_next"] = text.next.into();
+        if !text.advice.is_empty() {
+            value["look_next"] = text.advice.into();
         }
         value
     });
-    let leaders = incident.reigns.iter().map(|reign| {
+    let leaders = incident.leaderships.iter().map(|reign| {
         json!({ "term": reign.term, "leader": name(reign.leader), "from": rfc_3339(reign.from), "elected": reign.elected })
     });
     let files = incident.files.iter();
@@ -27,8 +27,8 @@ pub fn json_report(incident: &Incident) -> Value {
             json!({
                 "from": rfc_3339(state.from),
                 "term": state.term,
-                "stands": state_name(state.standing),
-                "concluded": state.is_concluded,
+                "stands": state_name(state.state),
+                "concluded": state.is_inferred,
             })
         });
         json!({ "member": name(member), "stretches": states.collect::<Vec<_>>() })
@@ -63,10 +63,10 @@ pub fn json_report(incident: &Incident) -> Value {
         "warnings": warnings.collect::<Vec<_>>(),
         "omitted_warnings": observations.omitted,
         "unread_lines": observations.unread.map_or(0, |(_, count)| count),
-        "no_problems": !summary.quiet.is_empty(),
-        "seen": summary.seen,
+        "no_problems": !summary.no_problems.is_empty(),
+        "seen": summary.coverage,
         "writes": {
-            "sentence": summary.writes,
+            "sentence": summary.availability,
             "none_at_least_ms": outages.min_downtime_us() / 1_000,
             "none_at_most_ms": outages.max_downtime_us().filter(|_| !outages.possible.is_empty()).map(|us| us / 1_000),
             "certain": times(&outages.certain),
@@ -77,7 +77,7 @@ pub fn json_report(incident: &Incident) -> Value {
         "to": rfc_3339(incident.span.1),
         "members": incident.members,
         "voters": Some(incident.voters).filter(|known| *known > 0).unwrap_or(incident.members.len()),
-        "election_timeout_ms": incident.election.0 / 1_000,
+        "election_timeout_ms": incident.election_timeout.0 / 1_000,
         "findings": findings.collect::<Vec<_>>(),
         "leaders": leaders.collect::<Vec<_>>(),
         "standings": lanes.collect::<Vec<_>>(),
@@ -107,9 +107,9 @@ fn state_name(standing: MemberState) -> &'static str {
 
 /// Returns the start time to report: the earliest possible one for a partition, and otherwise the latest possible one.
 fn finding_start_time(finding: &Finding) -> Timestamp {
-    match finding.what {
+    match finding.kind {
         // A partition may already have existed when the logs begin.
-        FindingKind::CutOff { .. } => finding.from,
+        FindingKind::Partitioned { .. } => finding.from,
         _ => finding.from_latest,
     }
 }
@@ -119,11 +119,11 @@ fn finding_json(incident: &Incident, finding: &Finding) -> Value {
     let names = |members: &[usize]| members.iter().copied().map(name).collect::<Vec<_>>();
     let lines = finding.lines.iter().map(|line| line_json(incident, *line));
     let mut value = json!({
-        "what": finding.what.name(),
+        "what": finding.kind.name(),
         "members": names(&finding.members),
         "at": rfc_3339(finding_start_time(finding)),
         "until": finding.until.map(rfc_3339),
-        "concluded": !finding.what.is_logged(),
+        "concluded": !finding.kind.is_logged(),
         "lines": lines.collect::<Vec<_>>(),
     });
     if finding.from_latest != finding.from {
@@ -138,33 +138,33 @@ fn finding_json(incident: &Incident, finding: &Finding) -> Value {
         value["lead"] = json!({
             "before": name(change.before),
             "next": change.next.map(name),
-            "without_leader_ms": (change.without != LeaderChange::UNKNOWN_GAP).then_some(change.without / 1_000),
-            "in_order": change.in_order,
+            "without_leader_ms": (change.leaderless_us != LeaderChange::UNKNOWN_GAP).then_some(change.leaderless_us / 1_000),
+            "in_order": change.graceful,
         });
     }
     if let Some(caught_up) = finding.caught_up.filter(|caught_up| caught_up.entries > 0) {
         value["missed_entries"] = caught_up.entries.into();
     }
-    match &finding.what {
-        FindingKind::CutOff { others, .. } => value["from"] = json!(names(others)),
+    match &finding.kind {
+        FindingKind::Partitioned { others, .. } => value["from"] = json!(names(others)),
         FindingKind::Unreachable { by, .. } => value["by"] = json!(names(by)),
-        FindingKind::Began if finding.is_forced_new_cluster() => {
+        FindingKind::ClusterStarted if finding.is_forced_new_cluster() => {
             value["force_new_cluster"] = true.into()
         }
-        FindingKind::Moved { to } => value["to"] = name(*to).into(),
+        FindingKind::LeadershipTransfer { to } => value["to"] = name(*to).into(),
         FindingKind::SlowDisk { longest, .. }
         | FindingKind::Starved { longest }
         | FindingKind::SlowRequests { longest, .. } => {
             value["longest_ms"] = (longest / 1_000).into();
         }
-        FindingKind::ClockWrong { by } => value["ahead_ms"] = (by / 1_000).into(),
-        FindingKind::Certificate { address, why } => {
+        FindingKind::ClockSkew { by } => value["ahead_ms"] = (by / 1_000).into(),
+        FindingKind::Certificate { address, error } => {
             value["address"] = address.clone().into();
-            value["error"] = why.clone().into();
+            value["error"] = error.clone().into();
         }
-        FindingKind::Failed { words, times } => {
-            value["words"] = words.clone().into();
-            value["times"] = (*times).into();
+        FindingKind::Failed { message, count } => {
+            value["words"] = message.clone().into();
+            value["times"] = (*count).into();
         }
         FindingKind::Stopped { signal } if !signal.is_empty() => value["signal"] = json!(signal),
         _ => {}

@@ -22,14 +22,11 @@ use std::fmt::Display;
 #[derive(Clone, PartialEq, Eq, Debug, Default)]
 pub struct FindingText {
     /// The headline, which says what happened.
-    #[doc(alias = "headline")]
-    pub what: String,
+    pub headline: String,
     /// The consequences, such as a leader change or the member's restart.
-    #[doc(alias = "consequences")]
-    pub then: String,
+    pub consequences: String,
     /// Advice on what to check next, or empty if there is none.
-    #[doc(alias = "advice")]
-    pub next: String,
+    pub advice: String,
 }
 
 /// Returns a description of each finding, in the order of [`Incident::findings`].
@@ -43,8 +40,7 @@ pub fn describe_findings(incident: &Incident) -> Vec<FindingText> {
 #[derive(Clone, PartialEq, Eq, Debug, Default)]
 pub struct FindingGroup {
     /// The description that covers all recurrences of the problem.
-    #[doc(alias = "text")]
-    pub told: FindingText,
+    pub text: FindingText,
     /// Indices into [`Incident::findings`], most severe first.
     pub findings: Vec<usize>,
 }
@@ -65,7 +61,7 @@ pub fn group_findings(incident: &Incident) -> Vec<FindingGroup> {
     }
     for group in &mut groups {
         let alike = group.findings.iter().map(|index| &findings[*index]);
-        group.told = describer.describe_group(&alike.collect::<Vec<_>>());
+        group.text = describer.describe_group(&alike.collect::<Vec<_>>());
     }
     groups
 }
@@ -73,15 +69,15 @@ pub fn group_findings(incident: &Incident) -> Vec<FindingGroup> {
 /// Returns whether two findings can be described together. They must report the same problem on the same members, and
 /// cause no leader change. Either both must have ended, or neither.
 fn are_alike(a: &Finding, b: &Finding) -> bool {
-    use FindingKind::{CutOff, Defragmented, LeaderLost, LostContact, Paused, Unreachable};
-    let can_recur = match (&a.what, &b.what) {
-        (CutOff { others, .. }, CutOff { others: again, .. }) => others == again,
-        (Unreachable { .. }, _) => a.what == b.what,
+    use FindingKind::{Defragmented, LeaderLost, LostContact, Partitioned, Paused, Unreachable};
+    let can_recur = match (&a.kind, &b.kind) {
+        (Partitioned { others, .. }, Partitioned { others: again, .. }) => others == again,
+        (Unreachable { .. }, _) => a.kind == b.kind,
         (LostContact | LeaderLost | Paused | Defragmented { .. }, _) => true,
         (kind, _) => kind.is_latency(),
     };
     can_recur
-        && a.what.name() == b.what.name()
+        && a.kind.name() == b.kind.name()
         && (&a.members, a.caught_up) == (&b.members, b.caught_up)
         && a.until.is_some() == b.until.is_some()
         && a.change.is_none()
@@ -107,8 +103,8 @@ pub fn log_caveats(incident: &Incident) -> Vec<String> {
         remarks.push(tr!("incident.no-etcd", file = name));
     }
     if !incident.has_no_etcd_logs() {
-        if !incident.election.1 && missing.len() < incident.members.len() {
-            let timeout = format_duration(incident.election.0);
+        if !incident.election_timeout.1 && missing.len() < incident.members.len() {
+            let timeout = format_duration(incident.election_timeout.0);
             remarks.push(tr!("incident.no-timeout", timeout = timeout));
         }
         let is_local = incident.observations().has_local_times;
@@ -128,7 +124,7 @@ pub fn log_caveats(incident: &Incident) -> Vec<String> {
 /// a placeholder ID. Another member's log or a list of peer URLs may then add it again under its real ID.
 fn may_have_duplicate_members(members: &[IncidentMember]) -> bool {
     let logs = members.iter().filter(|member| member.has_log).count();
-    let has_addresses = members.iter().any(|m| !m.addresses.is_empty());
+    let has_addresses = members.iter().any(|m| !m.peer_urls.is_empty());
     !members.iter().all(IncidentMember::has_real_id) && (logs > 1 || has_addresses)
 }
 
@@ -145,7 +141,7 @@ fn describe_clock_skew(member: &IncidentMember) -> Option<String> {
         (false, _) => key!("incident.clock-behind"),
     };
     let by = format_duration(if is_zone { zone } else { ahead }.abs());
-    let margin = format_duration(member.clock_unsure_us);
+    let margin = format_duration(member.clock_margin_us);
     let args: [(_, &dyn Display); _] = [("who", &member.name), ("by", &by), ("unsure", &margin)];
     Some(tr_with(key, &args))
 }
@@ -176,7 +172,7 @@ fn format_rough_duration(us: i64) -> String {
 /// Returns a member's name. An unnamed member is shown by its ID prefix and host, as in `8e9e05c5 (10.0.0.1)`.
 fn display_name(member: &IncidentMember) -> String {
     let is_unnamed = member.id.starts_with(&member.name);
-    let url = member.addresses.first().filter(|_| is_unnamed);
+    let url = member.peer_urls.first().filter(|_| is_unnamed);
     let host = url.and_then(|url| url.split("//").nth(1)?.split([':', '/']).next());
     match host {
         Some(host) => format!("{} ({host})", member.name),
@@ -197,9 +193,9 @@ struct Describer<'a> {
 impl FindingText {
     /// Returns the headline (`what`) followed by the consequences (`then`).
     pub fn full_text(&self) -> String {
-        match &self.then[..] {
-            "" => self.what.clone(),
-            then => format!("{} {then}", self.what),
+        match &self.consequences[..] {
+            "" => self.headline.clone(),
+            then => format!("{} {then}", self.headline),
         }
     }
 }
@@ -250,8 +246,8 @@ impl<'a> Describer<'a> {
             .lines
             .iter()
             .filter_map(|line| self.incident.quoted_line(*line));
-        (finding.what == FindingKind::LeaderLost && finding.change.is_none())
-            && end - finding.from < self.incident.election.0 / 2
+        (finding.kind == FindingKind::LeaderLost && finding.change.is_none())
+            && end - finding.from < self.incident.election_timeout.0 / 2
             && !quotes
                 .filter_map(summarize_line)
                 .any(|line| line.is_warning)
@@ -267,7 +263,7 @@ impl<'a> Describer<'a> {
         let leader = self.incident.members.get(change.before);
         change.next.is_some()
             && line.zip(leader).is_some_and(|(line, leader)| {
-                let text = line.words.trim_start_matches("raft.node: ");
+                let text = line.message.trim_start_matches("raft.node: ");
                 text.starts_with(&leader.id)
             })
     }
@@ -283,16 +279,16 @@ impl<'a> Describer<'a> {
         let then: Vec<String> = then.into_iter().flatten().map(render).collect();
         if self.is_unfinished_election(finding) {
             return FindingText {
-                what: render(key!("incident.no-leader-at")),
-                then: String::new(),
-                next: render(key!("incident.next-election")),
+                headline: render(key!("incident.no-leader-at")),
+                consequences: String::new(),
+                advice: render(key!("incident.next-election")),
             };
         }
         let is_own_account = self.is_logged_only_by_leader(finding);
         FindingText {
-            what: render(headline_key(finding, self.names.len(), is_own_account)),
-            then: then.join(" "),
-            next: self.advice_key(finding).map(render).unwrap_or_default(),
+            headline: render(headline_key(finding, self.names.len(), is_own_account)),
+            consequences: then.join(" "),
+            advice: self.advice_key(finding).map(render).unwrap_or_default(),
         }
     }
 
@@ -303,27 +299,33 @@ impl<'a> Describer<'a> {
         let Some((first, last)) = first.zip(findings().max_by_key(|finding| finding.from)) else {
             return FindingText::default();
         };
-        if group.len() == 1 || first.until.is_none() && !first.what.is_latency() {
+        if group.len() == 1 || first.until.is_none() && !first.kind.is_latency() {
             return self.describe(first);
         }
         let end = |finding: &Finding| finding.until.unwrap_or(self.incident.span.1);
         let until = findings().map(end).max().unwrap_or(first.from);
-        if let FindingKind::SlowRequests { .. } = first.what {
+        if let FindingKind::SlowRequests { .. } = first.kind {
             // Describe all slow requests as a single finding.
-            let slow = group.iter().filter_map(|finding| match finding.what {
-                FindingKind::SlowRequests { longest, times } => Some((longest, times)),
+            let slow = group.iter().filter_map(|finding| match finding.kind {
+                FindingKind::SlowRequests {
+                    longest,
+                    count: times,
+                } => Some((longest, times)),
                 _ => None,
             });
             let (longest, times): (Vec<i64>, Vec<u32>) = slow.unzip();
             let longest = longest.into_iter().max().unwrap_or(0);
             let times = times.into_iter().sum();
             let mut merged = first.clone().with_until(until);
-            merged.what = FindingKind::SlowRequests { longest, times };
+            merged.kind = FindingKind::SlowRequests {
+                longest,
+                count: times,
+            };
             return self.describe(&merged);
         }
         let mut text = self.describe(first);
         // Give the worst latency of the whole group.
-        let latency = |finding: &&Finding| match finding.what {
+        let latency = |finding: &&Finding| match finding.kind {
             FindingKind::SlowDisk { longest, .. } => longest,
             _ => 0,
         };
@@ -343,7 +345,9 @@ impl<'a> Describer<'a> {
         let span = format_duration(end(last) - first.from);
         let (count, typical) = (group.len(), format_rough_duration(typical));
         let again = tr_with(key, &[("n", &count), ("span", &span), ("for", &typical)]);
-        text.then = format!("{} {again}", text.then).trim_start().to_owned();
+        text.consequences = format!("{} {again}", text.consequences)
+            .trim_start()
+            .to_owned();
         text
     }
 
@@ -361,19 +365,19 @@ impl<'a> Describer<'a> {
             ("who", self.format_names(&finding.members)),
             ("first", self.format_names(first)),
             ("second", self.format_names(second)),
-            ("others", self.format_names(&finding.what.other_members())),
+            ("others", self.format_names(&finding.kind.other_members())),
         ];
-        args.extend(template_args(&finding.what));
+        args.extend(template_args(&finding.kind));
         if let Some(change) = finding.change {
             let is_meant = finding.members == [change.before]
-                && !matches!(finding.what, FindingKind::CutOff { .. });
+                && !matches!(finding.kind, FindingKind::Partitioned { .. });
             let before = self.member_name(change.before);
             let leader = if is_meant { tr!("incident.it") } else { before };
             args.extend([
                 ("before", before.to_owned()),
                 ("leader", leader.to_owned()),
                 ("next", self.format_names(change.next.as_slice())),
-                ("without", format_duration(change.without)),
+                ("without", format_duration(change.leaderless_us)),
                 ("then", self.format_time(change.at)),
             ]);
         }
@@ -400,15 +404,15 @@ impl<'a> Describer<'a> {
     /// Returns the translation key of the sentence about the leader change that `finding` caused, if any.
     fn leader_change_key(&self, finding: &Finding) -> Option<Key> {
         let change = finding.change?;
-        let is_unknown = change.without == LeaderChange::UNKNOWN_GAP;
-        Some(match (&finding.what, change.next) {
-            (FindingKind::Began, _) => key!("incident.elected-first"),
-            (FindingKind::Moved { .. }, _) => return None,
+        let is_unknown = change.leaderless_us == LeaderChange::UNKNOWN_GAP;
+        Some(match (&finding.kind, change.next) {
+            (FindingKind::ClusterStarted, _) => key!("incident.elected-first"),
+            (FindingKind::LeadershipTransfer { .. }, _) => return None,
             (_, Some(_)) if finding.is_unexplained_leader_loss() => key!("incident.led-how-long"),
             (_, None) if self.names.len() == 1 => return None,
             (_, None) if is_unknown => key!("incident.led-last"),
             (_, None) => key!("incident.led-nobody"),
-            _ if change.in_order => key!("incident.led-handed-over"),
+            _ if change.graceful => key!("incident.led-handed-over"),
             _ if is_unknown => key!("incident.led-unknown"),
             _ if finding.has_vague_start() => key!("incident.led-then"),
             (_, next) if next == Some(change.before) => key!("incident.led-again"),
@@ -418,12 +422,12 @@ impl<'a> Describer<'a> {
 
     /// Returns the translation key of the sentence that says whether an exited process was restarted, if any.
     fn restart_key(&self, finding: &Finding) -> Option<Key> {
-        use FindingKind::{Failed, Gone, Killed, Stopped};
+        use FindingKind::{Exited, Failed, Killed, Stopped};
         let has_exited = matches!(
-            finding.what,
-            Killed | Failed { .. } | Stopped { .. } | Gone(_)
+            finding.kind,
+            Killed | Failed { .. } | Stopped { .. } | Exited(_)
         );
-        if !has_exited || finding.what == Gone(PeerError::Other) {
+        if !has_exited || finding.kind == Exited(PeerError::Other) {
             return None;
         }
         Some(match finding.until {
@@ -451,27 +455,27 @@ fn elide_middle(text: &str) -> String {
 /// Returns the placeholder values that are specific to one kind of finding.
 fn template_args(kind: &FindingKind) -> Vec<(&'static str, String)> {
     match kind {
-        FindingKind::Failed { words, times } => {
-            let unit = unit_name(words).unwrap_or("etcd").to_owned();
+        FindingKind::Failed { message, count } => {
+            let unit = unit_name(message).unwrap_or("etcd").to_owned();
             vec![
-                ("words", elide_middle(words)),
-                ("n", times.to_string()),
+                ("words", elide_middle(message)),
+                ("n", count.to_string()),
                 ("unit", unit),
             ]
         }
-        FindingKind::Certificate { address, why } => {
-            vec![("address", address.clone()), ("why", why.clone())]
+        FindingKind::Certificate { address, error } => {
+            vec![("address", address.clone()), ("why", error.clone())]
         }
-        FindingKind::Unreachable { why, .. } => vec![("why", peer_error_text(*why).to_owned())],
+        FindingKind::Unreachable { error, .. } => vec![("why", peer_error_text(*error).to_owned())],
         FindingKind::Stopped { signal } => vec![("signal", signal.clone())],
-        FindingKind::SlowRequests { longest, times } => {
+        FindingKind::SlowRequests { longest, count } => {
             let took = format_duration(*longest);
-            vec![("took", took), ("n", times.to_string())]
+            vec![("took", took), ("n", count.to_string())]
         }
         FindingKind::SlowDisk { longest: us, .. }
         | FindingKind::Starved { longest: us }
-        | FindingKind::Defragmented { took: us }
-        | FindingKind::ClockWrong { by: us } => {
+        | FindingKind::Defragmented { duration: us }
+        | FindingKind::ClockSkew { by: us } => {
             vec![("took", format_duration(us.saturating_abs()))]
         }
         _ => Vec::new(),

@@ -29,11 +29,11 @@ pub struct StateInterval {
     pub from: Timestamp,
     /// The member's Raft term, or 0 if unknown.
     pub term: u64,
-    #[doc(alias = "state")]
-    pub standing: MemberState,
+    #[serde(rename = "standing")]
+    pub state: MemberState,
     /// Whether the state is inferred rather than logged by the member itself.
-    #[doc(alias = "is_inferred")]
-    pub is_concluded: bool,
+    #[serde(rename = "is_concluded")]
+    pub is_inferred: bool,
 }
 
 impl StateInterval {
@@ -42,8 +42,8 @@ impl StateInterval {
         StateInterval {
             from: evidence.from,
             term: 0,
-            standing: MemberState::Unknown,
-            is_concluded: true,
+            state: MemberState::Unknown,
+            is_inferred: true,
         }
     }
 }
@@ -55,7 +55,7 @@ pub fn clip_intervals(
 ) -> Vec<(Timestamp, Timestamp, MemberState)> {
     let ends = lane.iter().skip(1).map(|next| next.from);
     let spans = lane.iter().zip(ends.chain([Timestamp::MAX]));
-    let spans = spans.map(|(span, end)| (span.from.max(from), end.min(to), span.standing));
+    let spans = spans.map(|(span, end)| (span.from.max(from), end.min(to), span.state));
     spans.filter(|(from, to, _)| from < to).collect()
 }
 
@@ -70,8 +70,8 @@ pub struct Vote {
     /// Whether the message belongs to a pre-vote.
     pub pre: bool,
     /// Whether the vote was granted, or `None` for a request.
-    #[doc(alias = "granted")]
-    pub answer: Option<bool>,
+    #[serde(rename = "answer")]
+    pub granted: Option<bool>,
     /// The send time, which is estimated if the sender's log is missing.
     pub sent: Timestamp,
     /// The arrival time, or `None` if the message was lost or its arrival wasn't logged.
@@ -90,12 +90,12 @@ pub fn build_lanes(evidence: &IndexedLogs<'_>, found: &[Finding]) -> Vec<Vec<Sta
     let mut lanes: Vec<_> = evidence.member_indices().map(states).collect();
     for finding in found {
         let has_log = finding.members.iter().any(|m| evidence.has_log(*m));
-        let standing = match finding.what {
+        let state = match finding.kind {
             FindingKind::Paused => MemberState::Paused,
             // The member's own log shows when it stopped.
             FindingKind::Removed if finding.until.is_none() && has_log => continue,
             FindingKind::Killed
-            | FindingKind::Gone(_)
+            | FindingKind::Exited(_)
             | FindingKind::Failed { .. }
             | FindingKind::Stopped { .. }
             | FindingKind::Removed => MemberState::Down,
@@ -104,8 +104,8 @@ pub fn build_lanes(evidence: &IndexedLogs<'_>, found: &[Finding]) -> Vec<Vec<Sta
         let now = StateInterval {
             from: finding.from,
             term: 0,
-            standing,
-            is_concluded: !finding.what.is_logged(),
+            state,
+            is_inferred: !finding.kind.is_logged(),
         };
         for member in &finding.members {
             overwrite_range(&mut lanes[*member], now, finding.until);
@@ -170,17 +170,17 @@ fn push_state(
     lane: &mut Vec<StateInterval>,
     from: Timestamp,
     term: u64,
-    standing: MemberState,
-    is_concluded: bool,
+    state: MemberState,
+    is_inferred: bool,
 ) {
     let term = term.max(lane.last().map_or(0, |last| last.term));
     lane.pop_if(|last| last.from == from);
-    if lane.last().map(|last| (last.term, last.standing)) != Some((term, standing)) {
+    if lane.last().map(|last| (last.term, last.state)) != Some((term, state)) {
         lane.push(StateInterval {
             from,
             term,
-            standing,
-            is_concluded,
+            state,
+            is_inferred,
         });
     }
 }
@@ -245,7 +245,7 @@ pub fn collect_votes(evidence: &IndexedLogs<'_>) -> Vec<Vote> {
             to,
             term: ballot.term,
             pre: ballot.pre,
-            answer: None,
+            granted: None,
             sent: record.at,
             arrived: answer.map(|(at, _)| at).or(halfway),
         };
@@ -256,7 +256,7 @@ pub fn collect_votes(evidence: &IndexedLogs<'_>) -> Vec<Vote> {
             votes.push(Vote {
                 from: to,
                 to: member,
-                answer: granted,
+                granted: granted,
                 sent,
                 arrived: result.map(|(at, _)| at),
                 ..asked

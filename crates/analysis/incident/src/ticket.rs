@@ -22,9 +22,13 @@ pub fn markdown(incident: &Incident) -> String {
         let _ = writeln!(text, "    {line}");
     }
     for ((item, quotes), number) in findings_with_quotes(incident).into_iter().zip(1..) {
-        let _ = write!(text, "\n{number}. **{}** {}\n", item.what, item.then);
-        if !item.next.is_empty() {
-            let _ = write!(text, "\n   {}\n", item.next);
+        let _ = write!(
+            text,
+            "\n{number}. **{}** {}\n",
+            item.headline, item.consequences
+        );
+        if !item.advice.is_empty() {
+            let _ = write!(text, "\n   {}\n", item.advice);
         }
         text += "\n   ```\n";
         for quote in quotes {
@@ -49,8 +53,13 @@ pub fn html(incident: &Incident) -> String {
         render_svg_timeline(incident)
     );
     for (item, quotes) in findings_with_quotes(incident) {
-        let [what, then, next, quotes] =
-            [item.what, item.then, item.next, quotes.join("\n")].map(|text| escape_html(&text));
+        let [what, then, next, quotes] = [
+            item.headline,
+            item.consequences,
+            item.advice,
+            quotes.join("\n"),
+        ]
+        .map(|text| escape_html(&text));
         text += &format!("<li><b>{what}</b> {then}\n<p>{next}</p>\n<pre>{quotes}</pre>\n");
     }
     text += "</ol>\n<ul>\n";
@@ -74,8 +83,8 @@ fn summary_lines(incident: &Incident) -> [String; 2] {
     let summary = sentences::summarize(incident);
     let names: Vec<&str> = incident.members.iter().map(|m| &m.name[..]).collect();
     let members = names.join(", ");
-    let seen = tr!("ticket.seen", seen = summary.seen, members = members);
-    let writes = format!("{} {}", summary.writes, summary.quiet);
+    let seen = tr!("ticket.seen", seen = summary.coverage, members = members);
+    let writes = format!("{} {}", summary.availability, summary.no_problems);
     [seen, writes.trim_end().to_owned()]
 }
 
@@ -107,7 +116,7 @@ fn findings_with_quotes(incident: &Incident) -> Vec<(FindingText, Vec<String>)> 
     for group in sentences::group_findings(incident) {
         let findings = group.findings.iter().map(|i| &incident.findings[*i]);
         let lines = findings.flat_map(|f| &f.lines).take(MAX_QUOTED_LINES);
-        items.push((group.told, lines.map(quote).collect()));
+        items.push((group.text, lines.map(quote).collect()));
     }
     items
 }
@@ -122,7 +131,7 @@ fn escape_html(text: &str) -> String {
 /// was detected, the timeline spans the entire logs.
 fn timeline_range(incident: &Incident) -> (Timestamp, Timestamp) {
     let (first, last) = incident.span;
-    let is_problem = |finding: &&Finding| finding.what != FindingKind::Began;
+    let is_problem = |finding: &&Finding| finding.kind != FindingKind::ClusterStarted;
     let shown = incident.findings.iter().filter(is_problem);
     let start = shown.clone().map(|finding| finding.from);
     let ends = shown.map(|finding| finding.until.unwrap_or(last));

@@ -197,7 +197,7 @@ impl<'a> Excerpt<'a> {
         let mut near = log.lines_within(from - 10 * SECOND, latest + 2 * TOLERANCE_US);
         // An excerpt may end during a graceful shutdown, which takes up to 7 seconds.
         if near.any(|line| line.contains("shutting down")) {
-            return finding.what != FindingKind::Killed;
+            return finding.kind != FindingKind::Killed;
         }
         // A refused connection shows that the process had already exited, unless it was still starting.
         let last = log.lines.iter().rfind(|(at, _)| *at < from);
@@ -232,11 +232,11 @@ impl<'a> Excerpt<'a> {
     /// Returns the claim that `finding` makes about the author of `log`, and whether the whole logs allow it. Returns
     /// `None` if it claims no exit or silence.
     fn check(&self, finding: &Finding, headline: &str, log: &WholeLog) -> Option<(Claim, bool)> {
-        use FindingKind::{Failed, Gone, Killed, LeaderLost, Paused, Stopped};
+        use FindingKind::{Exited, Failed, Killed, LeaderLost, Paused, Stopped};
         let at = finding.from_latest;
-        Some(match finding.what {
-            Gone(PeerError::Other) => (Claim::Restart, log.started_at(finding.until?)),
-            Killed | Failed { .. } | Stopped { .. } | Gone(_) => {
+        Some(match finding.kind {
+            Exited(PeerError::Other) => (Claim::Restart, log.started_at(finding.until?)),
+            Killed | Failed { .. } | Stopped { .. } | Exited(_) => {
                 (Claim::Exit, self.allows_exit(finding, log))
             }
             Paused => {
@@ -257,8 +257,8 @@ impl<'a> Excerpt<'a> {
         let mut claims = Vec::new();
         for (finding, text) in self.incident.findings.iter().zip(texts) {
             for log in finding.members.iter().filter_map(|it| self.log_of(*it)) {
-                match self.check(finding, &text.what, log) {
-                    Some((_, false)) => return Err(format!("{}: {}", self.label(), text.what)),
+                match self.check(finding, &text.headline, log) {
+                    Some((_, false)) => return Err(format!("{}: {}", self.label(), text.headline)),
                     claim => claims.extend(claim.map(|(claim, _)| claim)),
                 }
             }
@@ -402,8 +402,11 @@ fn slow_start_is_one_start_wherever_the_excerpt_begins() {
             let [start] = &incident.findings[..] else {
                 panic!("from line {}: {:?}", first + 1, incident.findings);
             };
-            let expected = (&FindingKind::Gone(PeerError::Other), Some(incident.span.0));
-            assert_eq!((&start.what, start.until), expected);
+            let expected = (
+                &FindingKind::Exited(PeerError::Other),
+                Some(incident.span.0),
+            );
+            assert_eq!((&start.kind, start.until), expected);
         }
     }
 }

@@ -6,7 +6,7 @@ use quorum_incident::{Incident, json_report, mask, sentences, ticket};
 /// Returns the summary of write availability, followed by the text of the most severe finding.
 fn summary(incident: &Incident) -> String {
     let worst = sentences::describe_findings(incident)[0].full_text();
-    format!("{} {worst}", sentences::summarize(incident).writes)
+    format!("{} {worst}", sentences::summarize(incident).availability)
 }
 
 #[test]
@@ -77,6 +77,6 @@ fn file_with_impossible_times_is_rejected() {
     let mut incident = incident_with_errors();
     let reloaded = Incident::from_file(&incident.to_file());
     assert_eq!(reloaded.as_ref(), Some(&incident));
-    incident.findings[0].change.as_mut().unwrap().without = i64::MIN;
+    incident.findings[0].change.as_mut().unwrap().leaderless_us = i64::MIN;
     assert_eq!(Incident::from_file(&incident.to_file()), None);
 }

@@ -13,19 +13,19 @@ fn is_reported_by(event: &TruthEvent, finding: &Finding) -> bool {
     });
     let is_only = |member: usize| finding.members == [member];
     let involves = |member: usize| finding.members.contains(&member);
-    let is_killed = finding.what == FindingKind::Killed;
-    let is_stopped = matches!(finding.what, FindingKind::Stopped { .. });
-    let is_slow_disk = matches!(finding.what, FindingKind::SlowDisk { .. });
-    let is_slow_requests = matches!(finding.what, FindingKind::SlowRequests { .. });
+    let is_killed = finding.kind == FindingKind::Killed;
+    let is_stopped = matches!(finding.kind, FindingKind::Stopped { .. });
+    let is_slow_disk = matches!(finding.kind, FindingKind::SlowDisk { .. });
+    let is_slow_requests = matches!(finding.kind, FindingKind::SlowRequests { .. });
     match &event.kind[..] {
         "killed" => begins && is_killed && involves(event.member()),
-        "full" => begins && finding.what == FindingKind::NoSpace,
+        "full" => begins && finding.kind == FindingKind::NoSpace,
         "stopped" => begins && is_stopped && is_only(event.member()),
         "restarted" => ends && (is_killed || is_stopped) && involves(event.member()),
-        "paused" => begins && finding.what == FindingKind::Paused && is_only(event.member()),
-        "resumed" => ends && finding.what == FindingKind::Paused && is_only(event.member()),
+        "paused" => begins && finding.kind == FindingKind::Paused && is_only(event.member()),
+        "resumed" => ends && finding.kind == FindingKind::Paused && is_only(event.member()),
         "cut" => {
-            let (cut, others) = (event.cut_links(), finding.what.other_members());
+            let (cut, others) = (event.cut_links(), finding.kind.other_members());
             let members = finding.members.iter();
             let mut links = members.flat_map(|a| others.iter().map(move |b| (*a, *b)));
             let is_found = |(a, b): &(usize, usize)| {
@@ -33,23 +33,25 @@ fn is_reported_by(event: &TruthEvent, finding: &Finding) -> bool {
                 separates(a, b) || separates(b, a)
             };
             begins
-                && matches!(finding.what, FindingKind::CutOff { .. })
+                && matches!(finding.kind, FindingKind::Partitioned { .. })
                 && cut.iter().all(is_found)
                 && links.all(|link| cut.contains(&link))
         }
         // The logs of leader-half-cut don't show the heal: its members were stopped before they reconnected.
-        "mended" if finding.what.other_members().len() == 1 => finding.until.is_none(),
-        "mended" => ends && matches!(finding.what, FindingKind::CutOff { .. }),
+        "mended" if finding.kind.other_members().len() == 1 => finding.until.is_none(),
+        "mended" => ends && matches!(finding.kind, FindingKind::Partitioned { .. }),
         "slow disk" => {
             // A follower logs nothing about its disk, only slow requests.
             let follows = (event.at..event.at + 3 * SECOND).contains(&finding.from);
             (follows && is_slow_requests || begins && is_slow_disk) && is_only(event.member())
         }
         "disk as before" => ends && (is_slow_disk || is_slow_requests),
-        "added" => begins && finding.what == FindingKind::Added && is_only(event.member()),
-        "removed" => begins && finding.what == FindingKind::Removed && is_only(event.member()),
-        "moved the lead" => begins && finding.what == FindingKind::Moved { to: event.member() },
-        "started" => finding.what == FindingKind::Began,
+        "added" => begins && finding.kind == FindingKind::Added && is_only(event.member()),
+        "removed" => begins && finding.kind == FindingKind::Removed && is_only(event.member()),
+        "moved the lead" => {
+            begins && finding.kind == FindingKind::LeadershipTransfer { to: event.member() }
+        }
+        "started" => finding.kind == FindingKind::ClusterStarted,
         "wrote 9,000 keys" => finding
             .caught_up
             .is_some_and(|missed| missed.entries > 9_000),
@@ -60,7 +62,11 @@ fn is_reported_by(event: &TruthEvent, finding: &Finding) -> bool {
 
 /// Returns the index of the member most recently elected leader at time `at`, according to the logs.
 fn leader_at(incident: &Incident, at: Timestamp) -> Option<usize> {
-    let before = incident.reigns.iter().rev().find(|reign| reign.from <= at);
+    let before = incident
+        .leaderships
+        .iter()
+        .rev()
+        .find(|reign| reign.from <= at);
     before.map(|reign| reign.leader)
 }
 
@@ -70,7 +76,7 @@ fn findings_match_injected_faults_exactly() {
         let incident = support::analyze(&support::gzipped_logs(&name), 1 << 16);
         let events = load_truth(&name);
         let texts = sentences::describe_findings(&incident);
-        let text: Vec<&str> = texts.iter().map(|texts| &texts.what[..]).collect();
+        let text: Vec<&str> = texts.iter().map(|texts| &texts.headline[..]).collect();
         let text = format!("{name}:\n{}", text.join("\n"));
         for event in &events {
             let mut findings = incident.findings.iter();
@@ -90,12 +96,12 @@ fn findings_match_injected_faults_exactly() {
             // Quorum loss and leader loss follow from other faults. The next test checks the step-down reasons.
             let has_reason = finding.until.is_some() || finding.members.len() > 1;
             let happened = events.iter().any(|event| is_reported_by(event, finding))
-                || finding.what == FindingKind::NoMajority
-                || finding.what == FindingKind::LeaderLost
+                || finding.kind == FindingKind::QuorumLost
+                || finding.kind == FindingKind::LeaderLost
                     && finding.change.is_some()
                     && has_reason;
-            assert!(happened, "false finding: {}\n{text}", texts.what);
-            assert!(!finding.lines.is_empty(), "no evidence: {}", texts.what);
+            assert!(happened, "false finding: {}\n{text}", texts.headline);
+            assert!(!finding.lines.is_empty(), "no evidence: {}", texts.headline);
             for line in &finding.lines {
                 let quoted = incident.quoted_line(*line);
                 assert!(quoted.is_some_and(|text| text.starts_with('{')), "{line:?}");
@@ -111,10 +117,10 @@ fn summarize(name: &str, members: &[&str]) -> (String, String) {
     let incident = support::analyze(&files, 1 << 16);
     let text = sentences::describe_findings(&incident).into_iter();
     let text: Vec<String> = text
-        .map(|text| format!("{} {}", text.full_text(), text.next))
+        .map(|text| format!("{} {}", text.full_text(), text.advice))
         .collect();
     let answer = sentences::summarize(&incident);
-    let summary = format!("{}. {}", answer.seen, answer.writes);
+    let summary = format!("{}. {}", answer.coverage, answer.availability);
     (summary, text.join(" "))
 }
 
@@ -242,7 +248,7 @@ fn repeated_findings_are_grouped_in_one_sentence() {
     let cuts: Vec<_> = repeated.collect();
     assert_eq!(cuts.len(), 1);
     assert_eq!(cuts[0].findings.len(), 4);
-    let text = cuts[0].told.full_text();
+    let text = cuts[0].text.full_text();
     assert!(
         text.contains("happened 4 times in 30.2 s, for about 4"),
         "{text}"

@@ -14,7 +14,7 @@ fn format_findings(incident: &Incident) -> Vec<String> {
         let until = finding.until.map(|until| stamp::format_time(until, 0));
         format!(
             "{:?} {members:?} {} {until:?} {:?} {:?}",
-            finding.what,
+            finding.kind,
             stamp::format_time(finding.from, 0),
             finding.change,
             finding.caught_up
@@ -323,7 +323,7 @@ fn unattributed_lines_are_quoted_not_dropped() {
         let lines: Vec<&str> = lines.into_iter().map(|(_, line)| line).collect();
         support::analyze(&[("export.txt".to_owned(), lines.join("\n"))], 1 << 12)
     };
-    assert_eq!(mixed("store-full").findings[0].what, FindingKind::NoSpace);
+    assert_eq!(mixed("store-full").findings[0].kind, FindingKind::NoSpace);
     let slow = mixed("slow-disk-of-follower");
     let is_slow = |(line, _): &(_, u32)| {
         let text = slow.quoted_line(*line).unwrap();
@@ -345,8 +345,8 @@ fn kubelet_log_paths_identify_members() {
             files.push((path(name.trim_end_matches(".log")), lines.join("\n")));
         }
         let incident = support::analyze(&files, 1 << 12);
-        let kind = &incident.findings[0].what;
-        assert!(matches!(kind, FindingKind::CutOff { .. }));
+        let kind = &incident.findings[0].kind;
+        assert!(matches!(kind, FindingKind::Partitioned { .. }));
         Vec::from_iter(incident.members.into_iter().map(|member| member.name))
     };
     let pods = names(|name| {
@@ -473,7 +473,7 @@ fn v3_3_logs_give_same_findings() {
         // Times aren't compared, because etcd 3.3 doesn't log exactly when a process stopped.
         let kinds = |incident: &Incident| {
             let mut kinds = Vec::from_iter(incident.findings.iter().map(|finding| {
-                let kind = match &finding.what {
+                let kind = match &finding.kind {
                     FindingKind::Stopped { .. } => "stopped",
                     kind => kind.name(),
                 };
@@ -522,7 +522,7 @@ fn crash_loop_lasts_until_successful_start() {
         };
     }
     let incident = support::analyze(&[("a.log".to_owned(), log)], 1 << 12);
-    let failed = |finding: &&Finding| matches!(finding.what, FindingKind::Failed { times: 3, .. });
+    let failed = |finding: &&Finding| matches!(finding.kind, FindingKind::Failed { count: 3, .. });
     let finding = incident.findings.iter().find(failed).unwrap();
     let until = finding.until.map(|until| stamp::format_time(until, 0));
     assert_eq!(until.as_deref(), Some("20:13:30"));

@@ -28,21 +28,24 @@ fn false_claims(incident: &Incident, events: &[TruthEvent]) -> Vec<String> {
     let max_downtime = outages.max_downtime_us();
     let is_right = outages.certain.iter().all(is_real)
         && max_downtime.is_none_or(|most| most + TOLERANCE_US >= lasted);
-    let mut errors = Vec::from_iter((!is_right).then(|| sentences::summarize(incident).writes));
+    let mut errors =
+        Vec::from_iter((!is_right).then(|| sentences::summarize(incident).availability));
     let texts = sentences::describe_findings(incident);
     for (finding, text) in incident.findings.iter().zip(texts) {
         let began = finding.from - 2 * TOLERANCE_US..=finding.from_latest + TOLERANCE_US;
-        let is_true = match finding.what {
-            FindingKind::CutOff { .. } => of_kind("cut").any(|event| began.contains(&event.at)),
+        let is_true = match finding.kind {
+            FindingKind::Partitioned { .. } => {
+                of_kind("cut").any(|event| began.contains(&event.at))
+            }
             FindingKind::Paused => of_kind("paused").any(|event| began.contains(&event.at)),
             FindingKind::Killed => of_kind("killed").any(|event| began.contains(&event.at)),
-            FindingKind::NoMajority => ["killed", "paused"]
+            FindingKind::QuorumLost => ["killed", "paused"]
                 .into_iter()
                 .flat_map(of_kind)
                 .any(|event| (event.at - finding.from).abs() < 8 * SECOND),
             _ => true,
         };
-        errors.extend((!is_true).then_some(text.what));
+        errors.extend((!is_true).then_some(text.headline));
     }
     errors
 }
@@ -52,7 +55,7 @@ fn one_unavailable_member_does_not_explain_quorum_loss() {
     let files = support::gzipped_logs("../overlapping/cut-and-killed-in-text");
     let texts = sentences::describe_findings(&support::analyze(&files, 1 << 16));
     assert_eq!(
-        texts[0].then,
+        texts[0].consequences,
         "Unavailable members: infra1. The remaining members failed to form a quorum."
     );
 }
@@ -76,7 +79,7 @@ fn overlapping_faults_are_not_misdiagnosed() {
             );
             for finding in &incident.findings {
                 let blames_all =
-                    finding.what == FindingKind::NoMajority && finding.members.len() >= 3;
+                    finding.kind == FindingKind::QuorumLost && finding.members.len() >= 3;
                 assert!(!blames_all, "{name}: one member was always available");
             }
             let errors = false_claims(&incident, &events).into_iter();

@@ -129,13 +129,13 @@ fn matches_truth(
     let affected: Vec<usize> = finding.members.iter().map(|i| members[*i]).collect();
     let all =
         |list: &[Interval], until| affected.iter().all(|a| truth.affects(list, *a, at, until));
-    let is_real = match finding.what {
+    let is_real = match finding.kind {
         // Before the first ground truth event, the members are still starting up.
         _ if at < truth.start - SECOND => return true,
         FindingKind::Killed
         | FindingKind::Failed { .. }
         | FindingKind::Stopped { .. }
-        | FindingKind::Gone(_) => {
+        | FindingKind::Exited(_) => {
             let came_back = truth.down.iter().any(|span| {
                 let back = span.to.filter(|to| last - to > 4 * SECOND);
                 span.member.is_some_and(|member| affected.contains(&member))
@@ -145,17 +145,20 @@ fn matches_truth(
             all(&truth.down, finding.from_latest) && (finding.until.is_some() || !came_back)
         }
         FindingKind::Paused => all(&truth.paused, until),
-        FindingKind::CutOff { ref others, .. } => truth.partitions.iter().any(|(span, links)| {
-            let is_cut = |a: usize, b: usize| links.contains(&(a, b)) || links.contains(&(b, a));
-            let is_apart = |a: &usize| others.iter().all(|b| is_cut(*a, members[*b]));
-            span.overlaps(at, until.max(finding.from_latest), TOLERANCE_US)
-                && affected.iter().all(is_apart)
-        }),
+        FindingKind::Partitioned { ref others, .. } => {
+            truth.partitions.iter().any(|(span, links)| {
+                let is_cut =
+                    |a: usize, b: usize| links.contains(&(a, b)) || links.contains(&(b, a));
+                let is_apart = |a: &usize| others.iter().all(|b| is_cut(*a, members[*b]));
+                span.overlaps(at, until.max(finding.from_latest), TOLERANCE_US)
+                    && affected.iter().all(is_apart)
+            })
+        }
         FindingKind::LostContact | FindingKind::Unreachable { .. } => {
             affected.iter().any(|a| truth.has_fault(*a, at, until))
         }
         FindingKind::SlowDisk { .. } => all(&truth.slow_disk, until),
-        FindingKind::NoMajority => {
+        FindingKind::QuorumLost => {
             let stop = finding.until.unwrap_or(last).min(last);
             let samples = [3, 5, 7].map(|tenths| at + (stop - at) * tenths / 10);
             !samples.iter().any(|time| truth.had_quorum(voters, *time))
@@ -165,11 +168,11 @@ fn matches_truth(
             .is_some_and(|full| at >= full - TOLERANCE_US),
         FindingKind::Corrupt
         | FindingKind::Certificate { .. }
-        | FindingKind::Foreign
-        | FindingKind::ClockWrong { .. } => false,
+        | FindingKind::ClusterIdMismatch
+        | FindingKind::ClockSkew { .. } => false,
         FindingKind::Added => affected.iter().all(|a| truth.added.contains(a)),
         FindingKind::Removed => affected.iter().all(|a| truth.removed.contains(a)),
-        FindingKind::Moved { .. } => {
+        FindingKind::LeadershipTransfer { .. } => {
             let mut moved = truth.leader_transfers.iter();
             moved.any(|moved| (moved - at).abs() < TOLERANCE_US) || all(&truth.down, at)
         }
@@ -177,13 +180,13 @@ fn matches_truth(
     };
     let change = finding.change.filter(|change| {
         change.next.is_some()
-            && change.without >= 0
-            && !change.in_order
-            && finding.what != FindingKind::Began
+            && change.leaderless_us >= 0
+            && !change.graceful
+            && finding.kind != FindingKind::ClusterStarted
     });
     is_real
         && change.is_none_or(|change| {
-            let elected = finding.from_latest + change.without;
+            let elected = finding.from_latest + change.leaderless_us;
             let is_near = |time: &Timestamp| (time - elected).abs() < 3 * SECOND / 2;
             elections.iter().any(is_near)
         })
@@ -320,7 +323,11 @@ fn check_subsets(subsets: impl Fn(&Logs, &[TruthEvent]) -> Vec<(String, Logs)>, 
             logs.push((file.replace(".log", ""), lines));
         }
         let complete = analyze(&logs);
-        let elections: Vec<Timestamp> = complete.reigns.iter().map(|reign| reign.from).collect();
+        let elections: Vec<Timestamp> = complete
+            .leaderships
+            .iter()
+            .map(|reign| reign.from)
+            .collect();
         let number = |name: &str| name.trim_start_matches("infra").parse::<usize>().unwrap() - 1;
         let members = complete.members.iter();
         let ids = Vec::from_iter(members.map(|member| (member.id.clone(), number(&member.name))));
@@ -341,7 +348,7 @@ fn check_subsets(subsets: impl Fn(&Logs, &[TruthEvent]) -> Vec<(String, Logs)>, 
             count += 1;
             let mut report = |message: String| errors.push(format!("{name} ({label}): {message}"));
             for member in &incident.members {
-                if member.clock_ahead_us.abs() > SECOND.max(2 * member.clock_unsure_us) {
+                if member.clock_ahead_us.abs() > SECOND.max(2 * member.clock_margin_us) {
                     report(format!("false clock skew on {}", member.name));
                 }
             }
@@ -355,7 +362,7 @@ fn check_subsets(subsets: impl Fn(&Logs, &[TruthEvent]) -> Vec<(String, Logs)>, 
                 // An excerpt may show a lost connection without its cause, which can be at either end. It may also show the
                 // members being stopped after the recording.
                 let is_symptom = matches!(
-                    finding.what,
+                    finding.kind,
                     FindingKind::LostContact | FindingKind::Unreachable { .. }
                 );
                 // Members take some seconds to reconnect after a partition heals.
@@ -367,7 +374,7 @@ fn check_subsets(subsets: impl Fn(&Logs, &[TruthEvent]) -> Vec<(String, Logs)>, 
                     continue;
                 }
                 if !matches_truth(finding, &truth, &members, &elections, voters, last) {
-                    let kind = finding.what.name();
+                    let kind = finding.kind.name();
                     report(format!("false finding: {kind}: {}", text.full_text()));
                 }
             }
@@ -387,7 +394,7 @@ fn check_subsets(subsets: impl Fn(&Logs, &[TruthEvent]) -> Vec<(String, Logs)>, 
                     let mut affected = finding.members.iter().chain(old_leader);
                     affected.any(|index| members[*index] == member)
                         && span.overlaps(finding.from, finding.until.unwrap_or(last), TOLERANCE_US)
-                        && finding.what != FindingKind::Began
+                        && finding.kind != FindingKind::ClusterStarted
                 });
                 if !is_reported {
                     report(format!("no finding for the fault on infra{}", member + 1));

@@ -24,15 +24,15 @@ fn posted_logs_match_golden_summaries() {
         assert_eq!(contradictions, [""; 0], "{name}");
         actual += &format!("{}\n", name.trim_end_matches(".log"));
         let answer = sentences::summarize(&incident);
-        actual += &format!("  {}\n  {}\n", answer.seen, answer.writes);
-        for sentences::FindingGroup { told: text, .. } in sentences::group_findings(&incident) {
+        actual += &format!("  {}\n  {}\n", answer.coverage, answer.availability);
+        for sentences::FindingGroup { text: text, .. } in sentences::group_findings(&incident) {
             actual += &format!("  {}\n", text.full_text());
-            if !text.next.is_empty() {
-                actual += &format!("    {}\n", text.next);
+            if !text.advice.is_empty() {
+                actual += &format!("    {}\n", text.advice);
             }
         }
-        if !answer.quiet.is_empty() {
-            actual += &format!("  {}\n", answer.quiet);
+        if !answer.no_problems.is_empty() {
+            actual += &format!("  {}\n", answer.no_problems);
         }
         let warnings = sentences::describe_warnings(&incident);
         for entry in warnings.entries {

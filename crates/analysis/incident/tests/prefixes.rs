@@ -31,7 +31,7 @@ fn merge(files: &[(String, String)]) -> Vec<String> {
 /// Returns whether `later` reports the problem of `finding`, or its cause.
 fn is_covered(finding: &Finding, earlier: &Incident, later: &Incident) -> bool {
     let ids = |incident: &Incident, finding: &Finding| -> Vec<(String, String)> {
-        let members = [finding.members.clone(), finding.what.other_members()].concat();
+        let members = [finding.members.clone(), finding.kind.other_members()].concat();
         let members = members.into_iter().map(|member| &incident.members[member]);
         members
             .map(|member| (member.id.clone(), member.name.clone()))
@@ -39,11 +39,11 @@ fn is_covered(finding: &Finding, earlier: &Incident, later: &Incident) -> bool {
     };
     // These symptoms may have a cause on another member.
     let is_symptom = matches!(
-        finding.what,
+        finding.kind,
         FindingKind::SlowRequests { .. }
             | FindingKind::LeaderLost
             | FindingKind::LostContact
-            | FindingKind::NoMajority
+            | FindingKind::QuorumLost
     );
     later.findings.iter().any(|other| {
         let until = other
@@ -59,7 +59,7 @@ fn is_covered(finding: &Finding, earlier: &Incident, later: &Incident) -> bool {
                 .any(|other| other.0 == *id || other.1 == *name)
         };
         overlaps
-            && other.what != FindingKind::Began
+            && other.kind != FindingKind::ClusterStarted
             && (is_symptom || ids(earlier, finding).iter().any(is_same))
     })
 }
@@ -76,7 +76,10 @@ fn losses(earlier: &Incident, later: &Incident) -> Vec<String> {
             lost.push(format!("warning “{}”", entry.message));
         }
     }
-    if sentences::summarize(later).writes.contains("contradicts") {
+    if sentences::summarize(later)
+        .availability
+        .contains("contradicts")
+    {
         lost.push("a contradiction in complete logs".to_owned());
     }
     let outages = later.outages().certain;
@@ -96,8 +99,11 @@ fn losses(earlier: &Incident, later: &Incident) -> Vec<String> {
     {
         // A process that has just started is still connecting to its peers and looking for the leader.
         let is_open = finding.until.is_none() && earlier.span.1 - finding.from < TOLERANCE_US;
-        if finding.what != FindingKind::Began && !is_open && !is_covered(finding, earlier, later) {
-            lost.push(format!("finding “{}”", text.what));
+        if finding.kind != FindingKind::ClusterStarted
+            && !is_open
+            && !is_covered(finding, earlier, later)
+        {
+            lost.push(format!("finding “{}”", text.headline));
         }
     }
     lost

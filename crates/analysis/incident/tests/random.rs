@@ -10,7 +10,7 @@ fn finding_keys(incident: &Incident, ahead: i64) -> Vec<(&'static str, Vec<usize
     let mut keys = Vec::new();
     for finding in &incident.findings {
         let start = finding.from - ahead;
-        keys.push((finding.what.name(), finding.members.clone(), start));
+        keys.push((finding.kind.name(), finding.members.clone(), start));
     }
     keys.sort();
     keys

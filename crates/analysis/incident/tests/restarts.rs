@@ -40,7 +40,7 @@ fn temporary_etcd_is_an_ordinary_restart() {
     assert_eq!(
         (
             incident.findings.len(),
-            incident.reigns.len(),
+            incident.leaderships.len(),
             incident.voters
         ),
         (1, 1, 3)
@@ -54,11 +54,11 @@ fn temporary_etcd_blames_no_leader_in_any_set_of_logs() {
         for members in 1..8 {
             let incident = recorded(name, members);
             assert_report(&incident, &["the cluster was led by"], ANY_OUTAGE);
-            assert_eq!(incident.reigns.len(), 1);
+            assert_eq!(incident.leaderships.len(), 1);
             for finding in incident
                 .findings
                 .iter()
-                .filter(|finding| finding.what != FindingKind::Began)
+                .filter(|finding| finding.kind != FindingKind::ClusterStarted)
             {
                 let names = Vec::from_iter(
                     finding
@@ -181,7 +181,7 @@ fn stopping_the_survivor_keeps_the_outage() {
 fn outage_ends_at_the_election_after_a_restore() {
     for members in [0b111, 0b001] {
         let incident = recorded("restored", members);
-        assert_eq!(incident.reigns.last().unwrap().term, 2);
+        assert_eq!(incident.leaderships.last().unwrap().term, 2);
         assert_report(&incident, &["m3 was elected"], &["end of the logs"]);
     }
 }

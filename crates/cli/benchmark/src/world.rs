@@ -11,8 +11,7 @@ use quorum_raft::NodeId;
 pub struct WorldWork {
     /// The number of simulation steps executed. Each client request is one step, and so is each event, such as a
     /// message delivery.
-    #[doc(alias = "steps")]
-    pub events: u64,
+    pub steps: u64,
     /// The number of writes completed.
     pub writes: u64,
 }
@@ -64,7 +63,7 @@ impl WorldLoad {
             self.step();
         }
         WorldWork {
-            events: self.world.steps() - steps,
+            steps: self.world.steps() - steps,
             // Each completed write triggers a new write, so writes sent equal writes completed.
             writes: self.writes_sent - writes,
         }

@@ -93,7 +93,7 @@ fn analysis_benchmarks() -> Vec<Benchmark> {
     let query = SearchQuery {
         profile: Profile::Everything,
         members: 3,
-        without: None,
+        disabled_rule: None,
         condition: None,
     };
     let mut shard = SearchShard::new(query, 0, 1);
@@ -153,11 +153,11 @@ fn cluster_benchmarks(members: u64, in_flight: u64, deliveries: u64) -> Vec<Benc
     for (checked, name) in [(false, "world"), (true, "world with checkers")] {
         let mut load = WorldLoad::new(members as usize, in_flight, checked);
         let work = move || {
-            let WorldWork { events, writes } = load.run(deliveries);
+            let WorldWork { steps, writes } = load.run(deliveries);
             vec![
                 ("deliveries/s", deliveries),
                 ("writes/s", writes),
-                ("events/s", events),
+                ("events/s", steps),
             ]
         };
         benchmarks.push(Benchmark::new(format!("{name}, {label}"), work));

@@ -92,7 +92,7 @@ impl ChaosOptions {
             case: Case {
                 seed: 0,
                 members,
-                events: self.events,
+                steps: self.events,
                 profile: self.profile,
                 rules,
             },
@@ -131,9 +131,9 @@ fn print_summary(
         "{profile}, {}: {}, {} in {seconds:.1} s ({:.0} seeds/s, {:.0} events/s), {} failed",
         count_of(members, "member"),
         count_of(results.seeds, "seed"),
-        count_of(results.events, "event"),
+        count_of(results.steps, "event"),
         results.seeds as f64 / seconds,
-        results.events as f64 / seconds,
+        results.steps as f64 / seconds,
         results.findings.len(),
     )
 }
@@ -146,11 +146,11 @@ fn print_finding(finding: &Finding, app_url: &str, out: &mut impl Write) -> io::
     let Some(shrunk) = finding.shrink() else {
         return Ok(());
     };
-    let faults = &shrunk.story;
+    let faults = &shrunk.schedule;
     let members = count_of(faults.options.members, "member");
-    let actions = count_of(faults.deeds.len(), "action");
+    let actions = count_of(faults.actions.len(), "action");
     writeln!(out, "  shrunk to {members}, {actions}, {}:", faults.end)?;
-    for timed in &faults.deeds {
+    for timed in &faults.actions {
         writeln!(out, "    {}  {:?}", timed.time, timed.action)?;
     }
     if let Some(failure) = &shrunk.failure {
@@ -167,7 +167,7 @@ pub(super) fn repro_command(case: &Case) -> String {
     let Case {
         seed,
         members,
-        events,
+        steps,
         profile,
         rules,
     } = case;
@@ -175,7 +175,7 @@ pub(super) fn repro_command(case: &Case) -> String {
         .switched_off()
         .map(|rule| format!(" --without {}", rule.info().name));
     format!(
-        "quorum-headless chaos --seeds {seed}..{} --events {events} --members {members} --profile {profile}{}",
+        "quorum-headless chaos --seeds {seed}..{} --events {steps} --members {members} --profile {profile}{}",
         seed + 1,
         without.collect::<String>()
     )

@@ -69,8 +69,8 @@ pub(super) fn run(
         HistoryFormat::Txt => history::Format::Columns,
     });
     let initial = InitialValues {
-        all: options.initial.clone(),
-        own: options.initial_of.iter().cloned().collect(),
+        default_value: options.initial.clone(),
+        per_key: options.initial_of.iter().cloned().collect(),
     };
     let parsed = history::read(&text, format)
         .map_err(|ParseError { line, message }| format!("{name}:{line}: {message}"))?;

@@ -99,11 +99,11 @@ fn read_log(reader: &mut Reader, path: &PathBuf, input: &mut impl Read) -> Resul
 
 fn describe_error(error: ReadError) -> String {
     match error {
-        ReadError::TooMuch => format!(
+        ReadError::LimitExceeded => format!(
             "the input exceeds the limit of {} MB or {MAX_FILES} files; include only logs from around the incident",
             MAX_TOTAL_BYTES >> 20
         ),
-        ReadError::Damaged(name) => format!("{name} is a corrupt gzip file"),
+        ReadError::Corrupt(name) => format!("{name} is a corrupt gzip file"),
     }
 }
 
@@ -111,10 +111,10 @@ fn describe_error(error: ReadError) -> String {
 fn print_findings(incident: &Incident, out: &mut impl Write) -> io::Result<()> {
     let summary = sentences::summarize(incident);
     if !incident.has_no_etcd_logs() {
-        writeln!(out, "{}\n\n{}", summary.seen, summary.writes)?;
+        writeln!(out, "{}\n\n{}", summary.coverage, summary.availability)?;
     }
-    if !incident.has_no_etcd_logs() && !summary.quiet.is_empty() {
-        writeln!(out, "\n{}", summary.quiet)?;
+    if !incident.has_no_etcd_logs() && !summary.no_problems.is_empty() {
+        writeln!(out, "\n{}", summary.no_problems)?;
     }
     if !incident.has_no_etcd_logs() {
         let [heading, warnings] = ticket::warnings_section(incident);
@@ -124,16 +124,16 @@ fn print_findings(incident: &Incident, out: &mut impl Write) -> io::Result<()> {
         }
     }
     for group in sentences::group_findings(incident) {
-        let (finding, text) = (&incident.findings[group.findings[0]], group.told);
+        let (finding, text) = (&incident.findings[group.findings[0]], group.text);
         writeln!(out, "\n{}", text.full_text())?;
-        if !text.next.is_empty() {
-            writeln!(out, "  {}", text.next)?;
+        if !text.advice.is_empty() {
+            writeln!(out, "  {}", text.advice)?;
         }
         let lines = finding.lines.iter();
         let lines: Vec<String> = lines
             .map(|line| format!("{}:{}", incident.file_name_of(*line), line.number))
             .collect();
-        let kind = if finding.what.is_logged() {
+        let kind = if finding.kind.is_logged() {
             "logged in"
         } else {
             "inferred from"

@@ -105,7 +105,7 @@ impl RulesOptions {
                     case: Case {
                         seed: 0,
                         members,
-                        events: self.events,
+                        steps: self.events,
                         profile,
                         rules,
                     },

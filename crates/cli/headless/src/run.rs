@@ -151,14 +151,14 @@ impl<W: Write> TracePrinter<'_, W> {
                 let value = json!({
                     "time_us": event.time.0,
                     "step": event.step,
-                    "text": described.map(|described| names.plain_text(&described.sentence)),
+                    "text": described.map(|described| names.plain_text(&described.spans)),
                     "major": is_major,
                     "fact": event.fact,
                 });
                 writeln!(self.out, "{value}")?;
             } else if let Some(described) = described.filter(|_| !self.is_json && is_shown) {
                 let time = event.time.to_string();
-                let text = names.plain_text(&described.sentence);
+                let text = names.plain_text(&described.spans);
                 let is_violation = matches!(event.fact, TraceEventKind::Violated(_));
                 if !is_violation || self.printed_violations.insert(text.clone()) {
                     writeln!(self.out, "{time:>11}   {text}")?;

@@ -49,7 +49,7 @@ impl StepDowns {
                 // Unlike the status line, a trace line has no full stop.
                 let text = status.trim_end_matches('.').to_owned();
                 Some(EventDescription {
-                    sentence: vec![TextSpan::Text(text)],
+                    spans: vec![TextSpan::Text(text)],
                     major: true,
                 })
             }

@@ -155,8 +155,8 @@ mod tests {
     fn stdout_of(shell: &mut Shell, line: &str) -> String {
         match shell.enter(line) {
             LineResult::Done(output, _)
-            | LineResult::Begun(_, crate::ProcessEffects { output, .. }) => {
-                output.stream_text(Stream::Out)
+            | LineResult::Started(_, crate::ProcessEffects { output, .. }) => {
+                output.stream_text(Stream::Stdout)
             }
             other => panic!("{other:?}"),
         }
@@ -209,13 +209,14 @@ etcd-ca                 no date here   years           no
             (true, plain, false),
             (true, other_port, false),
         ] {
-            let LineResult::Begun(mut process, _) = control_plane_shell(expired).enter(line) else {
+            let LineResult::Started(mut process, _) = control_plane_shell(expired).enter(line)
+            else {
                 panic!("the command should start a process");
             };
             let errors = process
                 .handle_event(0, &timeout)
                 .output
-                .stream_text(Stream::Err);
+                .stream_text(Stream::Stderr);
             let found = errors.contains("x509: certificate has expired or is not yet valid");
             assert_eq!(found, expected, "{line}: {errors}");
             assert!(errors.ends_with("Error: context deadline exceeded\n"));

@@ -112,7 +112,7 @@ fn parse_and_run(call: &mut Invocation, rest: &[String]) -> Result<NextStep, Sto
         match call.command().handler {
             Some(run) if !call.flag_bool("help") => run(call),
             _ => {
-                call.out.print(Stream::Out, &usage);
+                call.out.print(Stream::Stdout, &usage);
                 hint_at_replacement(call, rest);
                 Ok(NextStep::Done)
             }
@@ -124,10 +124,10 @@ fn parse_and_run(call: &mut Invocation, rest: &[String]) -> Result<NextStep, Sto
     call.out.eprintln(&format!("Error: {message}"));
     if is_etcdctl(call) {
         // etcdctl's own usage function writes to standard output, which leaves cobra only an empty line to print.
-        call.out.print(Stream::Out, &usage);
+        call.out.print(Stream::Stdout, &usage);
         call.out.eprintln("");
     } else {
-        call.out.print(Stream::Err, &usage);
+        call.out.print(Stream::Stderr, &usage);
     }
     exit_after_error(call, &message, rest)
 }

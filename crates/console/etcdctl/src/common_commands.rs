@@ -42,6 +42,6 @@ fn run_help(call: &mut Invocation) -> Result<NextStep, StopReason> {
         call.out.eprintln(&message);
         path = vec![root];
     }
-    call.out.print(Stream::Out, &help::usage(release, &path));
+    call.out.print(Stream::Stdout, &help::usage(release, &path));
     Ok(NextStep::Done)
 }

@@ -6,11 +6,9 @@ pub const HINT_PREFIX: &str = "Quorum: ";
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum Stream {
     /// Standard output.
-    #[doc(alias = "Stdout")]
-    Out,
+    Stdout,
     /// Standard error.
-    #[doc(alias = "Stderr")]
-    Err,
+    Stderr,
 }
 
 /// A command's interleaved standard output and standard error.
@@ -18,29 +16,28 @@ pub enum Stream {
 pub struct Output {
     /// The printed chunks, in order. Each consists of whole lines, except for prompts, and adjacent chunks are never on
     /// the same stream.
-    #[doc(alias = "chunks")]
-    pub texts: Vec<(Stream, String)>,
+    pub chunks: Vec<(Stream, String)>,
 }
 
 impl Output {
     pub fn print(&mut self, stream: Stream, text: &str) {
-        match self.texts.last_mut() {
+        match self.chunks.last_mut() {
             _ if text.is_empty() => {}
             Some((last, before)) if *last == stream => before.push_str(text),
-            _ => self.texts.push((stream, text.to_owned())),
+            _ => self.chunks.push((stream, text.to_owned())),
         }
     }
 
     /// Prints a line to standard output.
     pub fn println(&mut self, text: &str) {
-        self.print(Stream::Out, text);
-        self.print(Stream::Out, "\n");
+        self.print(Stream::Stdout, text);
+        self.print(Stream::Stdout, "\n");
     }
 
     /// Prints a line to standard error.
     pub fn eprintln(&mut self, text: &str) {
-        self.print(Stream::Err, text);
-        self.print(Stream::Err, "\n");
+        self.print(Stream::Stderr, text);
+        self.print(Stream::Stderr, "\n");
     }
 
     /// Prints advice to standard error, with a prefix that shows that the real program doesn't print it.
@@ -49,20 +46,20 @@ impl Output {
     }
 
     pub fn append(&mut self, other: Output) {
-        for (stream, text) in other.texts {
+        for (stream, text) in other.chunks {
             self.print(stream, &text);
         }
     }
 
     /// Returns the total length of both streams, in bytes.
     pub(crate) fn len(&self) -> usize {
-        self.texts.iter().map(|(_, text)| text.len()).sum()
+        self.chunks.iter().map(|(_, text)| text.len()).sum()
     }
 
     /// Returns the output without its first `bytes` bytes.
     pub(crate) fn skip_bytes(self, mut bytes: usize) -> Output {
         let mut rest = Output::default();
-        for (stream, text) in self.texts {
+        for (stream, text) in self.chunks {
             let skipped = bytes.min(text.len());
             bytes -= skipped;
             rest.print(stream, text.get(skipped..).unwrap_or_default());
@@ -72,7 +69,7 @@ impl Output {
 
     /// Returns all text that was printed to `stream`.
     pub fn stream_text(&self, stream: Stream) -> String {
-        let texts = self.texts.iter().filter(|(on, _)| *on == stream);
+        let texts = self.chunks.iter().filter(|(on, _)| *on == stream);
         texts.map(|(_, text)| text.as_str()).collect()
     }
 }

@@ -65,7 +65,7 @@ pub(crate) fn restore(call: &mut Invocation) -> Result<NextStep, StopReason> {
         bump_revision: bump,
     };
     let mut stop = StopReason::Exit(0);
-    if !file.hashed && !call.flag_bool("skip-hash-check") {
+    if !file.has_checksum && !call.flag_bool("skip-hash-check") {
         // etcd leaves a data directory with an empty store behind.
         restore.snapshot = Bytes::new();
         let why = "snapshot missing hash but --skip-hash-check=false".to_owned();

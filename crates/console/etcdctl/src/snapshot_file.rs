@@ -10,20 +10,18 @@ pub struct SnapshotFile {
     /// The store's latest revision, or 0 if no key has ever been written.
     pub revision: u64,
     /// The number of database records: every version of every key, plus etcd's internal records, such as membership.
-    #[doc(alias = "total_keys")]
-    pub keys: u64,
+    pub total_keys: u64,
     /// The size of the database in bytes.
     pub size: u64,
     pub content: Bytes,
     /// Whether the file ends with a checksum. `snapshot save` appends one; a copied database file has none.
-    #[doc(alias = "has_checksum")]
-    pub hashed: bool,
+    pub has_checksum: bool,
 }
 
 impl SnapshotFile {
     /// Creates a snapshot file from a serialized key-value store. `member_records` is the number of database records
     /// that hold the cluster's membership. `hashed` is whether the file ends with a checksum.
-    pub(crate) fn new(content: Bytes, member_records: u64, hashed: bool) -> SnapshotFile {
+    pub(crate) fn new(content: Bytes, member_records: u64, has_checksum: bool) -> SnapshotFile {
         let store = Store::restore(&content)
             .unwrap_or_default()
             .into_restored_from_backup(0);
@@ -32,10 +30,10 @@ impl SnapshotFile {
             hash: crc::Crc::<u32>::new(&crc::CRC_32_ISCSI).checksum(&store.save()),
             // etcd reports the revision of the last key, so an empty store has revision 0.
             revision: if revision == 1 { 0 } else { revision },
-            keys: store.db_record_count() + member_records + bump_records(&store),
+            total_keys: store.db_record_count() + member_records + bump_records(&store),
             size: store.size_in_use(),
             content,
-            hashed,
+            has_checksum,
         }
     }
 

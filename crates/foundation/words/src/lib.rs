@@ -168,11 +168,9 @@ pub fn slug(english: &str) -> String {
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum TemplatePart {
     /// Literal text.
-    #[doc(alias = "Literal")]
-    Words(&'static str),
+    Literal(&'static str),
     /// The name of a placeholder.
-    #[doc(alias = "Placeholder")]
-    Place(&'static str),
+    Placeholder(&'static str),
 }
 
 /// Splits the translated message for `key` into literals and placeholders, for callers that interpolate rich text.
@@ -189,14 +187,14 @@ fn parse_template(text: &'static str) -> impl Iterator<Item = TemplatePart> {
         let after_brace = rest.strip_prefix('{');
         if let Some((name, after)) = after_brace.and_then(|inner| inner.split_once('}')) {
             rest = after;
-            return Some(TemplatePart::Place(name));
+            return Some(TemplatePart::Placeholder(name));
         }
         // Skipping one byte is safe even within a multi-byte character, since `{` is never a UTF-8 continuation byte.
         let next = rest.bytes().skip(1).position(|byte| byte == b'{');
         let end = next.map_or(rest.len(), |at| at + 1);
         let (literal, after) = rest.split_at(end);
         rest = after;
-        Some(TemplatePart::Words(literal))
+        Some(TemplatePart::Literal(literal))
     })
 }
 
@@ -209,8 +207,8 @@ fn interpolate(text: &'static str, values: &[(&str, &dyn Display)]) -> String {
     let mut filled = String::new();
     for part in parse_template(text) {
         match part {
-            TemplatePart::Words(literal) => filled.push_str(literal),
-            TemplatePart::Place(name) => {
+            TemplatePart::Literal(literal) => filled.push_str(literal),
+            TemplatePart::Placeholder(name) => {
                 if let Some((_, value)) = values.iter().find(|(other, _)| *other == name) {
                     // Writing to a string cannot fail.
                     let _ = write!(filled, "{value}");

@@ -43,11 +43,9 @@ pub(super) struct SubmittedHomework {
 #[derive(Clone, PartialEq, Debug)]
 pub enum TaskGrade {
     /// The run was graded. Holds the grade and the playback start time, just before the student's first action.
-    #[doc(alias = "Graded")]
-    Judged(Grade, SimTime),
+    Graded(Grade, SimTime),
     /// The run cannot be graded.
-    #[doc(alias = "Ungradable")]
-    Unclear(SubmissionError),
+    Ungradable(SubmissionError),
 }
 
 #[derive(Clone, Copy, PartialEq)]
@@ -61,7 +59,7 @@ enum LessonStatus {
 
 impl TaskGrade {
     pub fn is_goal_met(&self) -> bool {
-        matches!(self, TaskGrade::Judged(grade, _) if grade.is_reached)
+        matches!(self, TaskGrade::Graded(grade, _) if grade.is_reached)
     }
 
     fn new(homework: &Homework, step: usize, lesson: &Lesson) -> TaskGrade {
@@ -72,9 +70,9 @@ impl TaskGrade {
             let first = actions.rev().take(grade.actions).last();
             let acted = first.map_or(run.playhead.time, |action| action.time);
             let start = SimTime(acted.0.saturating_sub(PLAYBACK_LEAD_IN_US));
-            Ok(TaskGrade::Judged(grade, start))
+            Ok(TaskGrade::Graded(grade, start))
         });
-        grade.unwrap_or_else(TaskGrade::Unclear)
+        grade.unwrap_or_else(TaskGrade::Ungradable)
     }
 }
 
@@ -243,7 +241,7 @@ impl Gradebook {
             let grades = done.map(|step| (step, TaskGrade::new(homework, step, lesson)));
             (index, grades.collect_by_insert::<BTreeMap<_, _>>())
         };
-        let is_graded = |grade: &TaskGrade| matches!(grade, TaskGrade::Judged(..));
+        let is_graded = |grade: &TaskGrade| matches!(grade, TaskGrade::Graded(..));
         let found = match self.lesson_statuses.get(&homework.lesson) {
             Some(LessonStatus::Loaded(index)) => Some(grade_with(*index)),
             // Use the first local lesson file that one of the submitted runs can be graded against.

@@ -34,8 +34,7 @@ pub struct StudentRow {
     pub details: Vec<String>,
     pub is_finished: bool,
     /// The student's completion status as text: "Finished", the missing parts, or the reason why there is no grade.
-    #[doc(alias = "status")]
-    pub standing: String,
+    pub status: String,
     /// Warnings about the student's links, such as a corrupt link or one submitted under another name.
     pub remarks: Vec<String>,
     /// One cell for each of the table's columns.
@@ -204,7 +203,7 @@ fn student_row(book: &Gradebook, student: &Student, index: Option<usize>) -> Stu
         name: display_name(last),
         details: details.collect(),
         is_finished: missing.as_ref().is_some_and(Vec::is_empty),
-        standing: missing.map_or_else(
+        status: missing.map_or_else(
             || no_result_reason(book, student, student.len() < all_responses.len()).to_owned(),
             |missing| completion_text(&missing),
         ),
@@ -242,7 +241,7 @@ fn link_remarks(
     index: Option<usize>,
 ) -> Vec<String> {
     let remark = |link: &Result<SubmittedHomework, SubmissionError>| match link {
-        Err(error) => Some(error.wording()),
+        Err(error) => Some(error.localize()),
         Ok(work) if work.needs_lesson => Some(tr!("proofs.no-lesson", name = work.homework.lesson)),
         Ok(work) => {
             let author = &work.homework.by;
@@ -263,7 +262,7 @@ fn link_remarks(
 /// because there is no telling who copied from whom.
 fn flag_duplicates(rows: &mut [StudentRow], column: usize) {
     let run = |cell: &Cell| match &cell.run {
-        Some((_, TaskGrade::Judged(grade, _))) => Some(grade.fingerprint.to_string()),
+        Some((_, TaskGrade::Graded(grade, _))) => Some(grade.trace_hash.to_string()),
         _ => None,
     };
     let text = |cell: &Cell| {
@@ -340,7 +339,7 @@ impl Cell {
         match &self.run {
             None if !self.is_known => "",
             None => tr!("proofs.not-done"),
-            Some((_, TaskGrade::Unclear(_))) => tr!("proofs.unclear"),
+            Some((_, TaskGrade::Ungradable(_))) => tr!("proofs.unclear"),
             Some((_, grade)) if grade.is_goal_met() => tr!("proofs.reached"),
             Some(_) => tr!("proofs.not-reached"),
         }

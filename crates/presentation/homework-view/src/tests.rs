@@ -69,7 +69,7 @@ fn table(text: &str) -> GradeTable {
 
 fn results(table: &GradeTable) -> Vec<String> {
     let rows = table.rows.iter();
-    rows.map(|row| format!("{}: {}", row.name, row.standing))
+    rows.map(|row| format!("{}: {}", row.name, row.status))
         .collect()
 }
 
@@ -114,7 +114,7 @@ fn table_lists_missing_parts_per_student() {
 #[test]
 fn a_run_is_shown_from_just_before_the_first_action() {
     let table = table(&link(&homework("Ana", 5_000_000, EXPLANATION)));
-    let Some((_, TaskGrade::Judged(_, start))) = table.rows[0].cells[1].run else {
+    let Some((_, TaskGrade::Graded(_, start))) = table.rows[0].cells[1].run else {
         panic!("{table:?}");
     };
     let acted = record_run(2, 5_000_000, &[4]).end.time;
@@ -499,12 +499,12 @@ fn each_submission_has_its_own_lesson_and_time() {
     assert_eq!(of("Other").rows[0].details, ["2027-01-08 10:03"]);
     let eve = |title| of(title).rows.iter().find(|it| it.name == "Eve");
     assert_eq!(
-        eve("Other").unwrap().standing,
+        eve("Other").unwrap().status,
         "This submission can't be graded."
     );
     assert!(
         eve("Crashes")
-            .is_none_or(|it| it.remarks.is_empty() && it.standing.contains("another lesson"))
+            .is_none_or(|it| it.remarks.is_empty() && it.status.contains("another lesson"))
     );
     assert_eq!(
         tables

@@ -32,13 +32,13 @@ pub fn to_tsv(table: &GradeTable) -> String {
 }
 
 fn row_cells(table: &GradeTable, row: &StudentRow) -> Vec<String> {
-    let mut cells = vec![row.name.clone(), row.standing.clone()];
+    let mut cells = vec![row.name.clone(), row.status.clone()];
     let mut remarks = row.remarks.clone();
     let mut other = [&row.details[..], &row.other[..]].concat();
     for (column, cell) in table.columns.iter().zip(&row.cells) {
         let (actions, error) = match &cell.run {
-            Some((_, TaskGrade::Judged(grade, _))) => (grade.actions.to_string(), None),
-            Some((_, TaskGrade::Unclear(error))) => (String::new(), Some(error.wording())),
+            Some((_, TaskGrade::Graded(grade, _))) => (grade.actions.to_string(), None),
+            Some((_, TaskGrade::Ungradable(error))) => (String::new(), Some(error.localize())),
             None => (String::new(), None),
         };
         if column.has_task {

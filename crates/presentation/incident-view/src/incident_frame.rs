@@ -43,7 +43,7 @@ pub fn frame(drawn: &IncidentViewModel, now: SimTime) -> Frame {
     let voters = known_voters.unwrap_or(members.len());
     let term = members.iter().map(|member| member.term).max();
     let largest = groups.iter().map(Vec::len).max().unwrap_or(0);
-    let (flights, losses) = flights_and_losses(drawn, at);
+    let (messages, losses) = flights_and_losses(drawn, at);
     Frame {
         sides: groups.clone(),
         time: now,
@@ -60,9 +60,9 @@ pub fn frame(drawn: &IncidentViewModel, now: SimTime) -> Frame {
         members,
         links: link_views(&cut),
         groups,
-        flights,
+        messages,
         losses,
-        sentence: vec![TextSpan::Text(status_text(drawn, at))],
+        status_line: vec![TextSpan::Text(status_text(drawn, at))],
         log: LogMatrix {
             first: Index(1),
             ..LogMatrix::default()
@@ -85,12 +85,12 @@ fn member_view(drawn: &IncidentViewModel, index: usize, name: String, at: Timest
     let interval = state_interval_at(drawn, index, at).copied();
     let state = match interval {
         // A log may start in the middle of a term. The member's role is unknown until a line names the term.
-        Some(interval) if (interval.standing, interval.term) != (MemberState::Follower, 0) => {
-            interval.standing
+        Some(interval) if (interval.state, interval.term) != (MemberState::Follower, 0) => {
+            interval.state
         }
         _ => MemberState::Unknown,
     };
-    let is_inferred = interval.is_none_or(|interval| interval.is_concluded);
+    let is_inferred = interval.is_none_or(|interval| interval.is_inferred);
     let role = match state {
         MemberState::Unknown | MemberState::Follower | MemberState::Paused => RoleView::Follower,
         MemberState::Candidate => RoleView::Candidate,
@@ -111,7 +111,7 @@ fn member_view(drawn: &IncidentViewModel, index: usize, name: String, at: Timest
     MemberView {
         id: member_id(index),
         name,
-        address: info.addresses.first().cloned().unwrap_or_default(),
+        address: info.peer_urls.first().cloned().unwrap_or_default(),
         role,
         term: Term(interval.map_or(0, |interval| interval.term)),
         ballots: match role {
@@ -142,7 +142,7 @@ fn candidate_ballots(
             (vote.from, vote.to) == (candidate, voter) || (vote.from, vote.to) == (voter, candidate)
         });
         let last = between.last();
-        match last.and_then(|vote| Some((vote.answer?, vote.arrived?))) {
+        match last.and_then(|vote| Some((vote.granted?, vote.arrived?))) {
             Some((true, arrived)) if arrived <= at => BallotView::Granted,
             Some((false, arrived)) if arrived <= at => BallotView::Refused,
             _ if last.is_some() => BallotView::InFlight,
@@ -157,11 +157,11 @@ fn candidate_ballots(
 /// Returns the network links that are cut at time `at`, each in both directions.
 fn cut_links(drawn: &IncidentViewModel, at: Timestamp) -> BTreeSet<(NodeId, NodeId)> {
     let findings = drawn.incident.findings.iter();
-    let cuts = findings.filter(|finding| matches!(finding.what, FindingKind::CutOff { .. }));
+    let cuts = findings.filter(|finding| matches!(finding.kind, FindingKind::Partitioned { .. }));
     let mut links = BTreeSet::new();
     for cut in cuts.filter(|cut| cut.from <= at && cut.until.is_none_or(|until| at < until)) {
         for id in cut.members.iter().copied().map(member_id) {
-            let others = cut.what.other_members().into_iter().map(member_id);
+            let others = cut.kind.other_members().into_iter().map(member_id);
             links.extend(others.flat_map(|other| [(id, other), (other, id)]));
         }
     }
@@ -230,7 +230,10 @@ fn status_text(drawn: &IncidentViewModel, at: Timestamp) -> String {
     let name = |index: usize| &incident.members[index].name;
     let with_time =
         |from: Timestamp, text: String| (from, format!("{}: {text}", stamp::format_time(from, 3)));
-    let tenures = incident.reigns.iter().filter(|tenure| tenure.from <= at);
+    let tenures = incident
+        .leaderships
+        .iter()
+        .filter(|tenure| tenure.from <= at);
     let elected = tenures.map(|tenure| {
         let (member, term) = (name(tenure.leader), tenure.term);
         let text = match (tenure.elected, term) {
@@ -242,7 +245,7 @@ fn status_text(drawn: &IncidentViewModel, at: Timestamp) -> String {
     });
     let campaigns = incident.lanes.iter().enumerate().filter_map(|(index, _)| {
         let interval = state_interval_at(drawn, index, at)
-            .filter(|interval| interval.standing == MemberState::Candidate)?;
+            .filter(|interval| interval.state == MemberState::Candidate)?;
         let text = tr!("incident.campaigns", who = name(index));
         Some(with_time(interval.from, text))
     });
@@ -250,9 +253,9 @@ fn status_text(drawn: &IncidentViewModel, at: Timestamp) -> String {
     let started = incident.findings.iter().zip(summary);
     // An ordinary start is no event, but one with `--force-new-cluster` is.
     let is_event =
-        |finding: &Finding| finding.what != FindingKind::Began || finding.until.is_some();
+        |finding: &Finding| finding.kind != FindingKind::ClusterStarted || finding.until.is_some();
     let started = started.filter(|(finding, _)| finding.from <= at && is_event(finding));
-    let started = started.map(|(finding, summary)| (finding.from, summary.what));
+    let started = started.map(|(finding, summary)| (finding.from, summary.headline));
     let events = elected.chain(campaigns).chain(started);
     let last = events.max_by_key(|(from, _)| *from);
     last.map_or_else(String::new, |(_, text)| text)

@@ -40,8 +40,7 @@ use quorum_view::timeline::Window;
 pub struct IncidentViewModel {
     pub incident: Incident,
     /// The data that the timeline draws (member states, events, partitions, outages), in a simulation run's format.
-    #[doc(alias = "summary")]
-    pub chronicle: RunSummary,
+    pub summary: RunSummary,
     midnight: Timestamp,
 }
 
@@ -56,9 +55,9 @@ impl IncidentViewModel {
         let mut drawn = IncidentViewModel {
             midnight: incident.span.0.div_euclid(DAY_US) * DAY_US,
             incident,
-            chronicle: RunSummary::default(),
+            summary: RunSummary::default(),
         };
-        drawn.chronicle = drawn.build_run_summary();
+        drawn.summary = drawn.build_run_summary();
         drawn
     }
 
@@ -104,8 +103,8 @@ impl IncidentViewModel {
                 let from = x_at(interval.from);
                 let next = intervals.get(index + 1);
                 let to = next.map_or(width, |next| x_at(next.from));
-                let is_known = interval.standing != MemberState::Unknown;
-                if interval.is_concluded && is_known && from < to {
+                let is_known = interval.state != MemberState::Unknown;
+                if interval.is_inferred && is_known && from < to {
                     inferred.push((member_id(lane), from, to));
                 }
             }
@@ -126,7 +125,7 @@ impl IncidentViewModel {
             let mut was_down = false;
             for (i, interval) in intervals.iter().enumerate() {
                 let from = self.timeline_position(interval.from);
-                let is_down = interval.standing == MemberState::Down;
+                let is_down = interval.state == MemberState::Down;
                 let change = match (was_down, is_down) {
                     (false, true) => Some(MarkerKind::Crashed(member)),
                     (true, false) => Some(MarkerKind::Restarted(member)),
@@ -137,7 +136,7 @@ impl IncidentViewModel {
                     what: kind,
                 }));
                 was_down = is_down;
-                if interval.standing == MemberState::Unknown {
+                if interval.state == MemberState::Unknown {
                     let to = intervals
                         .get(i + 1)
                         .map(|next| self.timeline_position(next.from));
@@ -146,7 +145,7 @@ impl IncidentViewModel {
                 lane.push(StatusInterval {
                     from,
                     term: Term(interval.term),
-                    standing: state_to_status(interval.standing),
+                    standing: state_to_status(interval.state),
                 });
             }
             lanes.push(MemberTimeline {
@@ -154,14 +153,15 @@ impl IncidentViewModel {
                 stretches: lane,
             });
         }
-        let elected = incident.reigns.iter().filter(|tenure| tenure.elected);
+        let elected = incident.leaderships.iter().filter(|tenure| tenure.elected);
         markers.extend(elected.map(|tenure| Marker {
             at: self.timeline_position(tenure.from),
             what: MarkerKind::Elected(member_id(tenure.leader), Term(tenure.term)),
         }));
         markers.shared_sort_by_key(|marker| marker.at);
         let findings = incident.findings.iter();
-        let cuts = findings.filter(|finding| matches!(finding.what, FindingKind::CutOff { .. }));
+        let cuts =
+            findings.filter(|finding| matches!(finding.kind, FindingKind::Partitioned { .. }));
         let mut partitions: Vec<PartitionInterval> = cuts
             .map(|cut| PartitionInterval {
                 from: self.timeline_position(cut.from),
@@ -177,7 +177,8 @@ impl IncidentViewModel {
         let outages = self.incident.outages();
         let all = outages.certain.iter().map(|(from, to)| Outage {
             from: self.timeline_position(*from),
-            to: (!outages.lasts || *to < self.incident.span.1).then(|| self.timeline_position(*to)),
+            to: (!outages.is_ongoing || *to < self.incident.span.1)
+                .then(|| self.timeline_position(*to)),
         });
         all.collect()
     }

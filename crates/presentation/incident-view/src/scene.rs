@@ -39,16 +39,13 @@ pub trait IncidentPlayback: Scene {
     fn set_drawn(&mut self, drawn: Rc<IncidentViewModel>);
 
     /// Lays out the sequence diagram of the incident's vote messages.
-    #[doc(alias = "sequence_diagram")]
-    fn messages(&self, request: &DiagramOptions) -> Diagram;
+    fn sequence_diagram(&self, request: &DiagramOptions) -> Diagram;
 
     /// Returns the playback speed, in log microseconds per real millisecond, and the time at which it next changes.
-    #[doc(alias = "speed")]
-    fn pace(&self) -> (f64, SimTime);
+    fn speed(&self) -> (f64, SimTime);
 
     /// Plays for `wall_us` of real time, at `factor` times the speed. Returns `false` at the end of the incident.
-    #[doc(alias = "advance")]
-    fn pass(&mut self, wall_us: u64, factor: f64) -> bool;
+    fn advance(&mut self, wall_us: u64, factor: f64) -> bool;
 }
 
 impl IncidentPlayback for IncidentScene {
@@ -60,16 +57,16 @@ impl IncidentPlayback for IncidentScene {
         self.drawn = drawn;
     }
 
-    fn messages(&self, request: &DiagramOptions) -> Diagram {
+    fn sequence_diagram(&self, request: &DiagramOptions) -> Diagram {
         let (view, size) = (request.view, request.size);
         sequence(&self.drawn, view, size, self.now, request.member)
     }
 
-    fn pace(&self) -> (f64, SimTime) {
+    fn speed(&self) -> (f64, SimTime) {
         self.speed.speed_at(self.now)
     }
 
-    fn pass(&mut self, wall_us: u64, factor: f64) -> bool {
+    fn advance(&mut self, wall_us: u64, factor: f64) -> bool {
         self.seek(self.speed.advance(self.now, wall_us, factor));
         self.now < self.drawn.span().1
     }
@@ -84,7 +81,7 @@ impl Scene for IncidentScene {
         sim_time_to_position(self.drawn.span().1)
     }
 
-    fn whole(&self) -> Window {
+    fn full_window(&self) -> Window {
         self.drawn.full_window()
     }
 
@@ -112,22 +109,22 @@ impl Scene for IncidentScene {
         self.drawn.names()
     }
 
-    fn outline(&self) -> &RunSummary {
-        &self.drawn.chronicle
+    fn summary(&self) -> &RunSummary {
+        &self.drawn.summary
     }
 
     fn add_timeline_details(&self, view: &mut TimelineView) {
         view.axis = axis::tick_labels(&self.drawn, view.window, view.width);
-        view.concluded = self.drawn.inferred_pixel_ranges(view.window, view.width);
+        view.inferred = self.drawn.inferred_pixel_ranges(view.window, view.width);
     }
 
-    fn longest_view_us(&self) -> u64 {
+    fn max_span_us(&self) -> u64 {
         120_000_000
     }
 
     /// Returns the initial time window, which shows the finding (diagnosed problem) nearest to the playhead. The window
     /// extends to the leader change that the problem caused or, if there was none, to the problem's end.
-    fn first_view(&self) -> Option<TimeWindow> {
+    fn initial_window(&self) -> Option<TimeWindow> {
         const MARGIN_US: Timestamp = 500_000;
         let now = self.drawn.timestamp(self.now);
         let findings = self.drawn.incident.findings.iter();
@@ -138,12 +135,12 @@ impl Scene for IncidentScene {
         let span_us = (to - finding.from + 2 * MARGIN_US).unsigned_abs();
         Some(TimeWindow {
             from: self.drawn.sim_time(finding.from - MARGIN_US).0 as i64,
-            span_us: span_us.min(self.longest_view_us()),
+            span_us: span_us.min(self.max_span_us()),
         })
     }
 
     /// Describes a timeline event. `Crashed` reads "went down", because incidents use it for clean shutdowns too.
-    fn happening_words(&self, kind: MarkerKind) -> String {
+    fn describe_marker(&self, kind: MarkerKind) -> String {
         match kind {
             MarkerKind::Crashed(member) => {
                 tr!("time.went-down", member = self.names().member(member))
@@ -152,7 +149,7 @@ impl Scene for IncidentScene {
         }
     }
 
-    fn clock(&self, at: SimTime) -> String {
+    fn format_time(&self, at: SimTime) -> String {
         axis::format_datetime(self.drawn.timestamp(at))
     }
 }

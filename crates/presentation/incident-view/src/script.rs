@@ -36,7 +36,7 @@ fn reproducible_findings(incident: &Incident) -> Vec<&Finding> {
 
 /// Returns whether a member with a higher term deposed the leader, which can happen only without pre-vote.
 fn is_deposed_by_higher_term(finding: &Finding) -> bool {
-    finding.what == FindingKind::LeaderLost && finding.members.len() > 1
+    finding.kind == FindingKind::LeaderLost && finding.members.len() > 1
 }
 
 /// Returns a simulation script that reproduces the incident's most severe fault and other faults from around the same
@@ -46,13 +46,16 @@ pub fn script(drawn: &IncidentViewModel) -> Option<String> {
     let findings = reproducible_findings(incident);
     let first = findings.first()?.from;
     // Members that are added during the incident are not part of the initial cluster.
-    let is_added = |finding: &&&Finding| finding.what == FindingKind::Added;
+    let is_added = |finding: &&&Finding| finding.kind == FindingKind::Added;
     let added = findings.iter().filter(is_added).count();
     let members = incident.members.len().max(incident.voters) - added;
     if members > MAX_MEMBERS {
         return None;
     }
-    let (heartbeat, election) = (incident.heartbeat / 1_000, incident.election.0 / 1_000);
+    let (heartbeat, election) = (
+        incident.heartbeat / 1_000,
+        incident.election_timeout.0 / 1_000,
+    );
     let was_deposed = incident.findings.iter().any(is_deposed_by_higher_term);
     let pre_vote = if was_deposed { " pre-vote off" } else { "" };
     let mut lines = vec![
@@ -73,7 +76,7 @@ pub fn script(drawn: &IncidentViewModel) -> Option<String> {
     for finding in &findings {
         let at = (finding.from - first + LEAD_IN_US) / 1_000;
         // The simulation may have elected another leader, but the fault must hit the same one as in the logs.
-        let mut tenures = incident.reigns.iter().rev();
+        let mut tenures = incident.leaderships.iter().rev();
         let last = tenures.find(|tenure| tenure.from < finding.from - SECOND);
         if let Some(tenure) = last.filter(|tenure| tenure.from > first && at - now > 1_000) {
             lines.push(format!("wait {}ms", at - now - 500));
@@ -117,13 +120,13 @@ fn fault_statement(finding: &Finding, members: usize) -> Option<String> {
     let suffix = finding.until.map_or_else(String::new, |until| {
         format!(" for {}ms", duration_ms(until))
     });
-    Some(match &finding.what {
+    Some(match &finding.kind {
         FindingKind::Killed
-        | FindingKind::Gone(_)
+        | FindingKind::Exited(_)
         | FindingKind::Failed { .. }
         | FindingKind::Stopped { .. } => format!("crash {targets}{suffix}"),
         FindingKind::Paused => format!("pause {targets}{suffix}"),
-        FindingKind::CutOff { others, .. } => {
+        FindingKind::Partitioned { others, .. } => {
             format!("cut {targets} <-> {}{suffix}", name_list(others))
         }
         FindingKind::SlowDisk { longest, .. } => {
@@ -140,7 +143,9 @@ fn fault_statement(finding: &Finding, members: usize) -> Option<String> {
         FindingKind::Starved { longest } if *longest > 0 => {
             format!("pause {targets} for {}ms", longest / 1_000)
         }
-        FindingKind::Moved { to } => format!("move-leader {}", simulated_member_name(*to)),
+        FindingKind::LeadershipTransfer { to } => {
+            format!("move-leader {}", simulated_member_name(*to))
+        }
         _ => return None,
     })
 }
@@ -172,8 +177,8 @@ fn describe_differences(
     let findings = reproducible_findings(incident);
     // Quorum loss and a deposed leader are consequences of other findings.
     let is_root_cause = |finding: &&Finding| {
-        let follows = finding.what == FindingKind::NoMajority || is_deposed_by_higher_term(finding);
-        finding.what != FindingKind::Began && !follows
+        let follows = finding.kind == FindingKind::QuorumLost || is_deposed_by_higher_term(finding);
+        finding.kind != FindingKind::ClusterStarted && !follows
     };
     let all = incident.findings.iter().filter(is_root_cause).count();
     let n = per_second;
@@ -200,7 +205,10 @@ fn describe_differences(
         });
     }
     let first = findings.first().map_or(0, |first| first.from);
-    let real = incident.reigns.iter().filter(|tenure| tenure.from > first);
+    let real = incident
+        .leaderships
+        .iter()
+        .filter(|tenure| tenure.from > first);
     let markers = session.summary().markers().iter();
     let elected = markers
         .filter(|marker| marker.at.time > start.time)

@@ -35,7 +35,7 @@ pub fn sequence(
         axis: axis_labels(drawn, &plot),
         ..Diagram::default()
     };
-    let summary = &drawn.chronicle;
+    let summary = &drawn.summary;
     draw_grid_and_lanes(&mut diagram, summary, now, &plot, TICK_LABEL_HALF_WIDTH_PX);
     draw_votes(&mut diagram, drawn, &plot, now);
     draw_markers(
@@ -57,7 +57,7 @@ fn lane_views(drawn: &IncidentViewModel, plot: &Plot, selected: Option<NodeId>) 
         let end = drawn.timestamp(plot.view.to());
         let last = intervals.iter().rev().find(|interval| interval.from <= end);
         LaneView {
-            of: Some(Address::Member(member_id(index))),
+            address: Some(Address::Member(member_id(index))),
             name,
             y: plot.lane_y(index, all.len()),
             term: Term(last.map_or(0, |last| last.term)),
@@ -93,7 +93,7 @@ fn draw_votes(diagram: &mut Diagram, drawn: &IncidentViewModel, plot: &Plot, now
     let visible =
         visible.filter(|(_, vote)| drawn.sim_time(vote.arrived.unwrap_or(vote.sent)) >= start);
     let visible: Vec<(usize, &Vote)> = visible.collect();
-    diagram.left_out = visible.len().saturating_sub(MAX_MESSAGES);
+    diagram.omitted = visible.len().saturating_sub(MAX_MESSAGES);
     let mut labels = LabelPlacer::default();
     for (index, vote) in visible.into_iter().take(MAX_MESSAGES) {
         let sent = drawn.sim_time(vote.sent);
@@ -120,12 +120,12 @@ fn draw_votes(diagram: &mut Diagram, drawn: &IncidentViewModel, plot: &Plot, now
 }
 
 pub(super) fn vote_label(vote: &Vote) -> MessageLabel {
-    let shape = match vote.answer {
+    let shape = match vote.granted {
         None => MessageShape::Request,
         Some(true) => MessageShape::Granted,
         Some(false) => MessageShape::Refused,
     };
-    let (label, description) = match (vote.answer, vote.pre) {
+    let (label, description) = match (vote.granted, vote.pre) {
         (None, true) => (tr!("label.pre-vote?"), key!("incident.asks-first")),
         (None, false) => (tr!("label.vote?"), key!("incident.asks")),
         (Some(true), _) => ("✓", key!("incident.grants")),

@@ -94,13 +94,13 @@ fn frame_shows_roles_and_votes_from_logs() {
     assert_eq!(roles(5_003)[1], RoleView::Candidate);
     assert_eq!(roles(6_000)[1], RoleView::Leader);
     let view = frame(&drawn, at_ms(&drawn, 5_001));
-    let flights = view.flights.iter();
+    let flights = view.messages.iter();
     let flights = flights.map(|flight| (flight.from, flight.to, &flight.label[..]));
     let address = |id| Address::Member(NodeId(id));
     assert_eq!(Vec::from_iter(flights), [(address(2), address(3), "vote?")]);
     assert_eq!(view.losses.len(), 1, "the first member never answered");
     let view = frame(&drawn, at_ms(&drawn, 5_003));
-    let reply = &view.flights[0];
+    let reply = &view.messages[0];
     assert_eq!((reply.from, &reply.label[..]), (address(3), "✓"));
 }
 
@@ -112,7 +112,7 @@ fn frame_claims_nothing_without_log_evidence() {
         let view = frame(&drawn, at_ms(&drawn, 1_000));
         let members = view.members.iter().map(|member| member_label(member, None));
         let stage = view.names.stage_label(&view.vitals, &view.groups);
-        let text = view.names.plain_text(&view.sentence);
+        let text = view.names.plain_text(&view.status_line);
         (members.collect::<Vec<String>>().join("; "), stage, text)
     };
     let late = r#"leader failed to send out heartbeat on time; took too long, leader is overloaded likely from slow disk","to":"X","heartbeat-interval":"100ms","expected-duration":"200ms","exceeded-duration":"50ms"#;
@@ -136,7 +136,7 @@ fn frame_claims_nothing_without_log_evidence() {
 
 fn whole_timeline(drawn: IncidentViewModel, width: u32) -> quorum_view::timeline::TimelineView {
     let scene: &dyn quorum_view::Scene = &IncidentScene::new(drawn.into());
-    scene.timeline(scene.whole(), width)
+    scene.timeline(scene.full_window(), width)
 }
 
 #[test]
@@ -146,7 +146,7 @@ fn timeline_shows_log_times_and_inferred_ranges() {
     assert_eq!(view.lanes.len(), 3);
     let axis = &view.axis;
     assert!(axis.iter().any(|tick| tick.1 == "20:13:04"), "{axis:?}");
-    assert!(!view.concluded.is_empty(), "the pause is inferred");
+    assert!(!view.inferred.is_empty(), "the pause is inferred");
     assert_eq!(view.outages.len(), 1);
 }
 
@@ -264,11 +264,11 @@ fn empty_incident_has_empty_frame_and_timeline() {
 
 #[test]
 fn stopped_member_is_described_as_down_not_crashed() {
-    let interval = |from, standing| StateInterval {
+    let interval = |from, state| StateInterval {
         from,
         term: 2,
-        standing,
-        is_concluded: false,
+        state,
+        is_inferred: false,
     };
     let lane = vec![
         interval(0, MemberState::Follower),
@@ -282,7 +282,7 @@ fn stopped_member_is_described_as_down_not_crashed() {
     };
     let mut scene = IncidentScene::new(Rc::new(IncidentViewModel::new(incident)));
     scene.seek(SimTime(2_000_000));
-    let text = <dyn quorum_view::Scene>::playhead_words(&scene);
+    let text = <dyn quorum_view::Scene>::describe_playhead(&scene);
     assert!(text.ends_with("went down"), "{text}");
 }
 
@@ -316,6 +316,6 @@ fn a_scene_does_not_inherit_member_names_from_the_previous_one() {
 fn status_line_names_a_forced_new_cluster() {
     let config = r#"starting an etcd server","name":"a","data-dir":"/data"#;
     let drawn = read_logs(&[("a.log", &[(0, config), (100, "forcing restart member")])]);
-    let status = format!("{:?}", frame(&drawn, at_ms(&drawn, 100)).sentence);
+    let status = format!("{:?}", frame(&drawn, at_ms(&drawn, 100)).status_line);
     assert!(status.contains("--force-new-cluster"), "{status}");
 }

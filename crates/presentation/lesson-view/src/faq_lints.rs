@@ -8,7 +8,7 @@ const MAX_THUMBNAILS: usize = 5;
 /// Returns the reasons why a lesson cannot be an FAQ page.
 pub fn lint_faq(lesson: &Lesson) -> Vec<Lint> {
     let steps = &lesson.steps;
-    let has_script = |step: &&Step| step.story.start < step.rest.end;
+    let has_script = |step: &&Step| step.script.start < step.continuation.end;
     let scripted = steps.iter().filter(has_script).count();
     let mut lints = Vec::new();
     let mut report = |step: &Step, message: &str| {

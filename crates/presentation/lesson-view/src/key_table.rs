@@ -87,9 +87,9 @@ pub struct MentionedRows {
 /// `since`, or all keys if there was no such write.
 pub fn mentioned_rows(page: &LessonPage, world: &World, since: Revision) -> MentionedRows {
     let question = page.question.iter().map(|(text, _)| text);
-    let reply = page.reply.iter().map(|(text, _)| text);
+    let reply = page.feedback.iter().map(|(text, _)| text);
     let texts = [&page.text].into_iter().chain(question).chain(reply);
-    let lit = texts.chain(&page.hints).filter(|text| text.lit);
+    let lit = texts.chain(&page.hints).filter(|text| text.is_highlighted);
     let links: Vec<String> = lit.flat_map(key_link_texts).collect();
     if links.is_empty() {
         return MentionedRows::default();
@@ -117,7 +117,9 @@ pub fn mentioned_rows(page: &LessonPage, world: &World, since: Revision) -> Ment
 /// Returns the lowercased text of each link in `prose` that highlights the key table.
 fn key_link_texts(prose: &Passage) -> Vec<String> {
     let links = prose.text.spans().filter(|span| match span.link {
-        Some(Link::Mark(index)) => prose.halos.get(index) == Some(&Highlight::Part(UiPart::Keys)),
+        Some(Link::Highlight(index)) => {
+            prose.highlights.get(index) == Some(&Highlight::Part(UiPart::Keys))
+        }
         _ => false,
     });
     links.map(|span| span.text.to_ascii_lowercase()).collect()

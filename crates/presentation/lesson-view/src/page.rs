@@ -11,12 +11,10 @@ use std::ops::Range;
 #[derive(Clone, PartialEq, Debug, Default)]
 pub struct Passage {
     pub text: Text,
-    /// The UI elements that the links in `text` highlight. A `Link::Mark(i)` in `text` refers to element `i`.
-    #[doc(alias = "highlights")]
-    pub halos: Vec<Highlight>,
+    /// The UI elements that the links in `text` highlight. A `Link::Highlight(i)` in `text` refers to element `i`.
+    pub highlights: Vec<Highlight>,
     /// Whether the passage's highlights are currently shown.
-    #[doc(alias = "is_highlighted")]
-    pub lit: bool,
+    pub is_highlighted: bool,
 }
 
 /// The view model of the current lesson step, or of the lesson's closing summary.
@@ -35,11 +33,9 @@ pub struct LessonPage {
     /// The index of the answer that the student chose.
     pub answer: Option<usize>,
     /// The feedback on the chosen quiz answer, and whether that answer is correct.
-    #[doc(alias = "feedback")]
-    pub reply: Option<(Passage, bool)>,
+    pub feedback: Option<(Passage, bool)>,
     /// The index of the correct quiz answer, or `None` until the feedback is shown.
-    #[doc(alias = "correct_answer")]
-    pub right: Option<usize>,
+    pub correct_answer: Option<usize>,
     /// The goals of the step's task, and the number that the student has reached.
     pub goals: (Vec<Vec<StyledSpan>>, usize),
     /// The hints revealed so far.
@@ -56,11 +52,11 @@ pub struct LessonPage {
     pub end: (String, Option<String>),
 }
 
-fn to_passage(source: HighlightedText<'_>, lit: bool) -> Passage {
+fn to_passage(source: HighlightedText<'_>, is_highlighted: bool) -> Passage {
     Passage {
         text: source.text.clone(),
-        halos: source.halos.to_vec(),
-        lit,
+        highlights: source.highlights.to_vec(),
+        is_highlighted,
     }
 }
 
@@ -71,7 +67,7 @@ pub fn step_page(guide: &Guide, session: &Session) -> LessonPage {
     let is_exploring = guide.is_exploring(session);
     let is_reading = match phase {
         StepPhase::Reading | StepPhase::Asking => true,
-        StepPhase::Doing => hints.is_empty(),
+        StepPhase::Solving => hints.is_empty(),
         _ => false,
     };
     let lit = is_reading && !is_exploring;
@@ -79,23 +75,23 @@ pub fn step_page(guide: &Guide, session: &Session) -> LessonPage {
         let choices = question.choices.iter().map(|choice| choice.text.clone());
         let source = HighlightedText {
             text: &question.text,
-            halos: &guide.played_step().question,
+            highlights: &guide.played_step().question,
         };
         (to_passage(source, lit), choices.collect())
     });
-    let reply = guide.feedback().map(|reply| {
+    let feedback = guide.feedback().map(|reply| {
         let answer = guide.chosen_answer();
         let chosen = answer.and_then(|index| guide.question()?.choices.get(index));
-        let is_right = chosen.is_some_and(|choice| choice.is_right);
+        let is_right = chosen.is_some_and(|choice| choice.is_correct);
         (to_passage(reply, !is_exploring), is_right)
     });
-    let right = reply.as_ref().and_then(|_| {
+    let correct_answer = feedback.as_ref().and_then(|_| {
         let mut choices = guide.question()?.choices.iter();
-        choices.position(|choice| choice.is_right)
+        choices.position(|choice| choice.is_correct)
     });
     let goals = guide.task().map_or(&[][..], |task| &task.goals);
     let goals = goals.iter().map(|goal| goal.text.clone());
-    let (last, is_doing) = (hints.len(), phase == StepPhase::Doing && !is_exploring);
+    let (last, is_doing) = (hints.len(), phase == StepPhase::Solving && !is_exploring);
     let hint_text = |(index, hint)| to_passage(hint, is_doing && index + 1 == last);
     LessonPage {
         title: lesson.title.clone(),
@@ -104,8 +100,8 @@ pub fn step_page(guide: &Guide, session: &Session) -> LessonPage {
         text: to_passage(guide.text(), lit),
         question,
         answer: guide.chosen_answer(),
-        reply,
-        right,
+        feedback,
+        correct_answer,
         goals: (goals.collect(), guide.goals_reached()),
         hints: hints.into_iter().enumerate().map(hint_text).collect(),
         phase,
@@ -113,7 +109,7 @@ pub fn step_page(guide: &Guide, session: &Session) -> LessonPage {
         can_go_back: guide.can_go_back(),
         is_exploring,
         has_own_run: guide.has_previous_attempt(),
-        end: (lesson.learn.clone(), lesson.more.clone()),
+        end: (lesson.objective.clone(), lesson.further_practice.clone()),
     }
 }
 
@@ -133,7 +129,7 @@ pub fn step_script(text: &str, lesson: &Lesson, step: usize) -> String {
 /// answered, a comment replaces the statements that would give away the solution.
 pub fn spoiler_free_script(text: &str, guide: &Guide) -> String {
     let comment = match guide.phase() {
-        StepPhase::Doing | StepPhase::Showing => tr!("lesson.script-after-task"),
+        StepPhase::Solving | StepPhase::Demonstrating => tr!("lesson.script-after-task"),
         StepPhase::Asking => tr!("lesson.script-after-answer"),
         _ => return step_script(text, guide.lesson(), guide.step_index()),
     };
@@ -197,17 +193,17 @@ Words.
         let mut guide = Guide::new(lesson, played, &mut session);
         let asked = step_page(&guide, &session);
         let (question, choices) = asked.question.unwrap();
-        assert!(question.lit && choices.len() == 2 && asked.reply.is_none());
-        assert_eq!(asked.right, None);
+        assert!(question.is_highlighted && choices.len() == 2 && asked.feedback.is_none());
+        assert_eq!(asked.correct_answer, None);
         guide.choose_answer(0, &mut session);
         session.advance(200_000);
         guide.poll(&mut session);
         let stopped = step_page(&guide, &session);
-        assert!(!stopped.question.unwrap().0.lit);
-        let (reply, is_right) = stopped.reply.unwrap();
-        assert!(reply.lit && !is_right);
-        assert_eq!(stopped.right, Some(1));
-        assert_eq!(reply.halos.len(), 1);
+        assert!(!stopped.question.unwrap().0.is_highlighted);
+        let (reply, is_right) = stopped.feedback.unwrap();
+        assert!(reply.is_highlighted && !is_right);
+        assert_eq!(stopped.correct_answer, Some(1));
+        assert_eq!(reply.highlights.len(), 1);
     }
 
     #[test]

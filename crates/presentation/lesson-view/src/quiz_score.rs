@@ -152,8 +152,8 @@ impl Display for QuizScore {
 /// Returns the first link to a lesson step in the feedback of the correct answer. A link to a whole lesson is only
 /// further reading.
 fn find_taught_in(question: &Question) -> Option<TaughtIn<'_>> {
-    let correct = question.choices.iter().find(|choice| choice.is_right)?;
-    correct.reply.spans().find_map(|span| {
+    let correct = question.choices.iter().find(|choice| choice.is_correct)?;
+    correct.feedback.spans().find_map(|span| {
         let Some(Link::Lesson(target)) = &span.link else {
             return None;
         };

@@ -19,8 +19,7 @@ const MAX_REQUESTS_SHOWN: usize = 4;
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct RuleImpact {
     /// The first violated safety property, or `None` if the only consequence is that requests get no response.
-    #[doc(alias = "violation")]
-    pub broken: Option<ViolatedProperty>,
+    pub violation: Option<ViolatedProperty>,
     /// The client requests that demonstrate the problem, in the order in which they were sent.
     pub clients: Vec<ClientExchange>,
 }
@@ -31,8 +30,7 @@ pub struct ClientExchange {
     pub client: String,
     pub command: String,
     /// The last line of the response, or a note that there was none.
-    #[doc(alias = "response")]
-    pub answer: String,
+    pub response: String,
     /// Whether the response is incorrect or missing. If `false`, the exchange is shown only as context.
     pub is_bad: bool,
 }
@@ -46,13 +44,13 @@ pub fn rule_impact(guide: &Guide, session: &Session) -> Option<RuleImpact> {
     session.seek_position(guide.played_step().stop);
     // Discard later history: playback may have overshot the stop by up to one animation frame.
     session.fork();
-    let broken = violated_properties(session).first().copied();
-    let mut clients = match broken {
+    let violation = violated_properties(session).first().copied();
+    let mut clients = match violation {
         Some(_) => violating_exchanges(session).unwrap_or_default(),
         None => unanswered_requests(session, guide.played_step().from.time),
     };
     clients.drain(..clients.len().saturating_sub(MAX_REQUESTS_SHOWN));
-    (broken.is_some() || !clients.is_empty()).then_some(RuleImpact { broken, clients })
+    (violation.is_some() || !clients.is_empty()).then_some(RuleImpact { violation, clients })
 }
 
 /// Returns the first client operation whose response violates a safety property, along with its context. The context is
@@ -102,7 +100,7 @@ fn to_client_exchange(operation: &Operation, is_bad: bool) -> ClientExchange {
     ClientExchange {
         client: client_name(operation.client),
         command: view.command,
-        answer: match view.outcome {
+        response: match view.outcome {
             // A read prints the key and then the value, so take the last line.
             OutcomeView::Done(mut lines) => lines
                 .pop()
@@ -140,7 +138,7 @@ mod tests {
         let impact = |script: &str| impact_of(cluster, "one-vote-per-term", script, 1_000_000);
         assert_eq!(impact("wait 15ms"), None, "the vote is not on the disk yet");
         let impact = impact("wait 30ms").unwrap();
-        assert!(impact.broken.is_some() && impact.clients.is_empty());
+        assert!(impact.violation.is_some() && impact.clients.is_empty());
     }
 
     #[test]
@@ -150,7 +148,11 @@ mod tests {
         for wait in ["100ms", "9s"] {
             let script = format!("wait 4s\nput a 1 via infra2\nwait {wait}");
             let impact = impact_of(cluster, "check-quorum", &script, 0).unwrap();
-            assert_eq!((impact.broken, impact.clients.len()), (None, 1), "{wait}");
+            assert_eq!(
+                (impact.violation, impact.clients.len()),
+                (None, 1),
+                "{wait}"
+            );
         }
         // This request gets its response, though only after the step has stopped.
         let script = "wait 4s\nput a 1 via infra2\nheal\nwait 1ms";

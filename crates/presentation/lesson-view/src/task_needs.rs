@@ -45,7 +45,8 @@ fn changes_network(action: &Action) -> bool {
 
 /// Returns whether the text highlights the console, or has code, which may be a command.
 fn may_refer_to_console(text: &Text) -> bool {
-    text.marks.contains(&HighlightTarget::Part(UiPart::Console))
+    text.highlight_targets
+        .contains(&HighlightTarget::Part(UiPart::Console))
         || text.spans().any(|span| span.code)
         || text.blocks.iter().any(|it| matches!(it, Block::Code(_)))
 }

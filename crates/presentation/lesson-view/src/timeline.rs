@@ -17,11 +17,9 @@ pub struct LessonTimeline {
     /// The offset at which each lesson step starts.
     pub steps: Vec<u64>,
     /// The periods with and without a leader, from left to right, as far as the student has played the lesson.
-    #[doc(alias = "leader_bars")]
-    pub reigns: Vec<LeaderBar>,
+    pub leader_bars: Vec<LeaderBar>,
     /// The offset of the playhead.
-    #[doc(alias = "playhead")]
-    pub here: u64,
+    pub playhead: u64,
 }
 
 /// A segment of the lesson timeline during which the cluster had the same leader, or no leader.
@@ -32,8 +30,7 @@ pub struct LeaderBar {
     /// The leader's term, or `None` if the cluster had no leader.
     pub term: Option<Term>,
     /// The duration of a period without a leader. It is `None` until the student has seen the next leader elected.
-    #[doc(alias = "leaderless_us")]
-    pub vacant_us: Option<u64>,
+    pub leaderless_us: Option<u64>,
 }
 
 /// Returns the changes of leadership, in order, in a simulation run that has been played to its end.
@@ -102,7 +99,7 @@ pub fn timeline(
                 from,
                 to,
                 term: *term,
-                vacant_us: over.map(|next| next.time.since(since.time)),
+                leaderless_us: over.map(|next| next.time.since(since.time)),
             };
             push_merged(&mut bars, bar);
             from = to;
@@ -113,8 +110,8 @@ pub fn timeline(
     }
     LessonTimeline {
         steps: (0..steps.len()).map(step_start).collect(),
-        reigns: bars,
-        here: steps.get(step).map_or(0, |_| offset_in(step, current)),
+        leader_bars: bars,
+        playhead: steps.get(step).map_or(0, |_| offset_in(step, current)),
     }
 }
 
@@ -122,7 +119,7 @@ pub fn timeline(
 fn push_merged(bars: &mut Vec<LeaderBar>, bar: LeaderBar) {
     match bars.last_mut() {
         Some(last) if last.to == bar.from && last.term == bar.term => {
-            (last.to, last.vacant_us) = (bar.to, bar.vacant_us);
+            (last.to, last.leaderless_us) = (bar.to, bar.leaderless_us);
         }
         _ if bar.from < bar.to => bars.push(bar),
         _ => {}
@@ -166,16 +163,16 @@ Words.
         let starts: Vec<Position> = played.steps.iter().map(|step| step.from).collect();
         let partial = timeline(&played, &changes, starts[0], (0, starts[0]));
         assert_eq!(partial.steps, [0, 333, 666]);
-        assert_eq!((partial.reigns, partial.here), (vec![], 0));
+        assert_eq!((partial.leader_bars, partial.playhead), (vec![], 0));
         // The first step takes no time.
         let asked = timeline(&played, &changes, starts[1], (1, starts[1]));
         let first = LeaderBar {
             from: 0,
             to: 333,
             term: Some(Term(1)),
-            vacant_us: None,
+            leaderless_us: None,
         };
-        assert_eq!((asked.reigns, asked.here), (vec![first], 333));
+        assert_eq!((asked.leader_bars, asked.playhead), (vec![first], 333));
     }
 
     #[test]
@@ -183,20 +180,20 @@ Words.
         let (played, changes) = play_lesson();
         let last = played.steps[2].from;
         let all = timeline(&played, &changes, last, (2, last));
-        let terms: Vec<Option<Term>> = all.reigns.iter().map(|bar| bar.term).collect();
+        let terms: Vec<Option<Term>> = all.leader_bars.iter().map(|bar| bar.term).collect();
         assert_eq!(terms, [Some(Term(1)), None, Some(Term(2))]);
-        let mut pairs = all.reigns.windows(2);
+        let mut pairs = all.leader_bars.windows(2);
         assert!(pairs.all(|pair| pair[0].to == pair[1].from), "no gaps");
-        assert_eq!((all.here, all.reigns[2].to), (666, 666));
+        assert_eq!((all.playhead, all.leader_bars[2].to), (666, 666));
         let crash = changes.iter().rposition(|bar| bar.1.is_none()).unwrap();
         let vacant = changes[crash + 1].0.time.since(changes[crash].0.time);
-        assert_eq!(all.reigns[1].vacant_us, Some(vacant));
+        assert_eq!(all.leader_bars[1].leaderless_us, Some(vacant));
         // The duration of a leaderless period is not revealed while it lasts.
         let meanwhile = Position {
             time: changes[crash].0.time.after(vacant / 2),
             ..changes[crash].0
         };
         let partial = timeline(&played, &changes, meanwhile, (1, meanwhile));
-        assert_eq!(partial.reigns.last().unwrap().vacant_us, None);
+        assert_eq!(partial.leader_bars.last().unwrap().leaderless_us, None);
     }
 }

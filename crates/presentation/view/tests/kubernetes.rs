@@ -60,7 +60,7 @@ fn texts_after(session: &mut Session, after_ms: u64) -> [String; 4] {
     session.advance(after_ms * 1_000);
     let (frame, view) = (session.frame(), kubernetes_view(session).unwrap());
     [
-        frame.names.plain_text(&frame.sentence),
+        frame.names.plain_text(&frame.status_line),
         view.api_server.text,
         view.kubectl.text,
         view.controllers.text,
@@ -184,7 +184,7 @@ fn only_kubectl_write_messages_have_labels() {
             seen.extend(
                 session
                     .frame()
-                    .flights
+                    .messages
                     .into_iter()
                     .map(|flight| flight.label),
             );
@@ -214,7 +214,7 @@ fn kubernetes_traffic_does_not_hide_user_clients() {
     let mut recent = frame
         .recent
         .iter()
-        .map(|it| frame.names.plain_text(&it.sentence));
+        .map(|it| frame.names.plain_text(&it.description));
     assert_eq!(
         recent.find(|it| it.contains("worker") || it.contains("controllers")),
         None

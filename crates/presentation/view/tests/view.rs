@@ -23,7 +23,7 @@ fn step_until(session: &mut Session, label: &str, predicate: impl Fn(&Frame) -> 
 
 fn step_until_status(session: &mut Session, sentence: &str) {
     step_until(session, sentence, |frame| {
-        Names::default().plain_text(&frame.sentence) == sentence
+        Names::default().plain_text(&frame.status_line) == sentence
     });
 }
 
@@ -73,7 +73,7 @@ fn look_ahead_predicts_messages_without_moving_session() {
         let labeller = quorum_view::replication::ValueLabeller::new("name", true);
         let sent = labeller
             .build_narrated_frame(&session, &quorum_view::narrator::narrate(&session))
-            .flights;
+            .messages;
         while next.is_some_and(|next| sent.contains(next)) {
             next = coming.next();
         }
@@ -81,7 +81,11 @@ fn look_ahead_predicts_messages_without_moving_session() {
             assert_ne!(next, Some(flight), "not sent at the predicted time");
         }
     }
-    assert!(ahead.turn.is_some_and(|turn| turn < session.now()));
+    assert!(
+        ahead
+            .next_election_change
+            .is_some_and(|turn| turn < session.now())
+    );
 }
 
 #[test]
@@ -109,7 +113,7 @@ fn status_names_first_member_to_time_out() {
         .min_by_key(|member| member.timer.expect("followers have timers").fires)
         .unwrap();
     assert_eq!(
-        Names::default().plain_text(&frame.sentence),
+        Names::default().plain_text(&frame.status_line),
         format!(
             "There is no leader. {}'s election timer is the next to expire.",
             first.name
@@ -160,7 +164,7 @@ fn late_pre_vote_responses_do_not_count_as_votes() {
     let is_candidate = |m: &&quorum_view::MemberView| m.role == RoleView::Candidate;
     let candidate = fresh.members.iter().find(is_candidate).unwrap();
     let late = fresh
-        .flights
+        .messages
         .iter()
         .any(|flight| flight.label == "✓ pre-vote");
     assert!(late, "a pre-vote response must still be in flight");
@@ -180,7 +184,7 @@ fn equal_length_logs_match_only_with_same_last_term() {
     put(&mut session, old, "joe");
     session.advance(3 * SECOND);
     let new = leader(&session);
-    let sentence = Names::default().plain_text(&frame(&session).sentence);
+    let sentence = Names::default().plain_text(&frame(&session).status_line);
     assert_eq!(
         sentence,
         format!(
@@ -188,7 +192,7 @@ fn equal_length_logs_match_only_with_same_last_term() {
         )
     );
     session.act(Action::Heal).unwrap();
-    let sentence = Names::default().plain_text(&frame(&session).sentence);
+    let sentence = Names::default().plain_text(&frame(&session).status_line);
     assert!(
         sentence.starts_with("2 members are behind the leader"),
         "{sentence}"
@@ -223,7 +227,7 @@ fn recent_events_omit_heartbeats() {
     assert!(!recent.is_empty());
     assert!(recent.iter().all(|event| {
         !Names::default()
-            .plain_text(&event.sentence)
+            .plain_text(&event.description)
             .contains("heartbeat")
     }));
 }
@@ -237,7 +241,11 @@ fn leader_entry_goes_from_unsynced_to_stored_to_committed() {
         let cells = &frame.log.rows[member.0 as usize - 1].cells;
         cells.get(1).map(|cell| (cell.state, cell.label.clone()))
     };
-    for state in [CellState::Unsynced, CellState::Stored, CellState::Committed] {
+    for state in [
+        CellState::Unsynced,
+        CellState::Persisted,
+        CellState::Committed,
+    ] {
         let frame = step_until(&mut session, "the entry", |frame| {
             cell(frame, leader).is_some_and(|cell| cell.0 == state)
         });
@@ -308,7 +316,7 @@ fn partition_shows_groups_and_lost_messages() {
     assert_eq!(frame(&session).groups[1], small);
     assert!(
         Names::default()
-            .plain_text(&frame(&session).sentence)
+            .plain_text(&frame(&session).status_line)
             .starts_with(&format!("The leader, infra{leader}, reaches only 2 of 5"))
     );
     let lost = step_until(&mut session, "a lost message", |frame| {
@@ -377,7 +385,7 @@ fn timed_out_write_is_unknown_and_timed_out_read_fails() {
     step_until(&mut session, "both ended", |frame| {
         outcomes(frame)
             == [
-                OutcomeView::Unknown(error.clone()),
+                OutcomeView::Indeterminate(error.clone()),
                 OutcomeView::Failed(error.clone()),
             ]
     });
@@ -387,9 +395,9 @@ fn timed_out_write_is_unknown_and_timed_out_read_fails() {
 fn granted_vote_has_its_own_message_shape() {
     let mut session = session(3, 1);
     let votes = step_until(&mut session, "a vote in flight", |frame| {
-        frame.flights.iter().any(|flight| flight.label == "✓ vote")
+        frame.messages.iter().any(|flight| flight.label == "✓ vote")
     });
-    let vote = votes.flights.iter().find(|f| f.label == "✓ vote").unwrap();
+    let vote = votes.messages.iter().find(|f| f.label == "✓ vote").unwrap();
     assert_eq!(vote.shape, MessageShape::Granted);
     assert!(vote.sent <= votes.time && votes.time <= vote.arrives);
 }

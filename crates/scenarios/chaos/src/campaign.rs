@@ -28,8 +28,7 @@ pub struct Finding {
     pub case: Case,
     pub failure: Failure,
     /// The run's fault schedule: the actions that were injected. `None` if the run panicked, which loses the schedule.
-    #[doc(alias = "schedule")]
-    pub story: Option<FaultSchedule>,
+    pub schedule: Option<FaultSchedule>,
 }
 
 /// The totals and the failed runs of a [`Campaign`], a batch of chaos runs.
@@ -39,8 +38,7 @@ pub struct CampaignResults {
     pub seeds: u64,
     /// The number of simulation steps executed, summed over all runs. A step is one event, such as a message delivery,
     /// or one action, such as a crash.
-    #[doc(alias = "steps")]
-    pub events: u64,
+    pub steps: u64,
     /// The failed runs, sorted by seed.
     pub findings: Vec<Finding>,
 }
@@ -64,7 +62,7 @@ impl Campaign {
                         progress(steps);
                         let mut results = results.lock().expect("the results lock is not poisoned");
                         results.seeds += 1;
-                        results.events += steps;
+                        results.steps += steps;
                         if let Some(finding) = finding {
                             results.findings.push(finding);
                             stop.fetch_or(self.stop_at_failure, Ordering::Relaxed);
@@ -85,13 +83,13 @@ impl Campaign {
 /// panicked.
 fn run_case(case: Case) -> (u64, Option<Finding>) {
     let (steps, failure, schedule) = match catch_panic(|| play(&case, |_| ())) {
-        Ok(outcome) => (outcome.steps, outcome.failure, Some(outcome.story)),
-        Err(message) => (case.events, Some(Failure::Panicked(message)), None),
+        Ok(outcome) => (outcome.steps, outcome.failure, Some(outcome.schedule)),
+        Err(message) => (case.steps, Some(Failure::Panicked(message)), None),
     };
     let finding = failure.map(|failure| Finding {
         case,
         failure,
-        story: schedule,
+        schedule: schedule,
     });
     (steps, finding)
 }
@@ -100,7 +98,7 @@ impl Finding {
     /// Shrinks the failed run to the smallest run found with the same kind of failure. Returns `None` if the run
     /// panicked or the failure doesn't reproduce.
     pub fn shrink(&self) -> Option<Outcome> {
-        shrink(self.story.as_ref()?, &self.failure, |schedule| {
+        shrink(self.schedule.as_ref()?, &self.failure, |schedule| {
             replay(schedule, |_| ())
         })
     }

@@ -17,8 +17,7 @@ pub struct Case {
     pub members: usize,
     /// The length of the fault injection phase, in simulation steps. A step is one event, such as a message delivery or
     /// a timer expiry, or one injected action.
-    #[doc(alias = "steps")]
-    pub events: u64,
+    pub steps: u64,
     /// The kinds of faults to inject.
     pub profile: Profile,
     /// The Raft rules that the members follow, such as pre-vote. Use [`Rules::all`] for correct Raft, or disable a
@@ -112,7 +111,7 @@ mod tests {
         let case = |seed| Case {
             seed,
             members: 5,
-            events: 0,
+            steps: 0,
             profile: Profile::Everything,
             rules: Rules::all(),
         };

@@ -23,13 +23,12 @@ pub enum Failure {
     Uncertain(CertaintyViolation),
     /// The caller's own failure condition was met: the predicate passed to
     /// [`play_with_predicate`](super::play_with_predicate) returned `true`.
-    #[doc(alias = "PredicateMatched")]
-    Met,
+    PredicateMatched,
     /// The linearizability check was inconclusive, for example because its search for a valid order of operations
     /// exceeded its budget.
     Undecided,
     /// A liveness failure: the cluster made no progress after all faults were healed.
-    Stuck(Stuck),
+    Stuck(LivenessFailure),
     /// The simulator itself panicked with this message.
     Panicked(String),
 }
@@ -64,7 +63,7 @@ impl fmt::Display for Failure {
                     "entry {index} was certain to survive, but {member} was elected without it"
                 )
             }
-            Failure::Met => f.write_str("the forbidden condition occurred"),
+            Failure::PredicateMatched => f.write_str("the forbidden condition occurred"),
             Failure::Undecided => f.write_str(
                 "the linearizability check was inconclusive: it exceeded its step budget",
             ),
@@ -75,9 +74,8 @@ impl fmt::Display for Failure {
 }
 
 /// A liveness failure of a cluster after all faults were healed.
-#[doc(alias = "LivenessFailure")]
 #[derive(Clone, PartialEq, Eq, Debug)]
-pub enum Stuck {
+pub enum LivenessFailure {
     /// The members do not agree on a single leader.
     NoLeader {
         /// The role and term of each running member, as text for the failure message.
@@ -100,21 +98,21 @@ pub enum Stuck {
     },
 }
 
-impl fmt::Display for Stuck {
+impl fmt::Display for LivenessFailure {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         match self {
-            Stuck::NoLeader { members } => write!(
+            LivenessFailure::NoLeader { members } => write!(
                 f,
                 "still no leader {MAX_ELECTION_TIMEOUTS} election timeouts after all faults ended: {members}"
             ),
-            Stuck::Unanswered { requests } => write!(
+            LivenessFailure::Unanswered { requests } => write!(
                 f,
                 "{requests} requests got no response after all faults ended"
             ),
-            Stuck::LogsDiffer { members } => {
+            LivenessFailure::LogsDiffer { members } => {
                 write!(f, "the logs still differ after all faults ended: {members}")
             }
-            Stuck::WatchesBehind { watches } => write!(
+            LivenessFailure::WatchesBehind { watches } => write!(
                 f,
                 "{watches} watches were still missing events after all faults ended"
             ),

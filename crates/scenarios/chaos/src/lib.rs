@@ -39,7 +39,7 @@ mod shrink;
 pub use campaign::{Campaign, CampaignResults, Finding};
 pub use case::Case;
 pub use certainty::CertaintyViolation;
-pub use failure::{Failure, Stuck};
+pub use failure::{Failure, LivenessFailure};
 pub use play::{
     play, play_with_operator_errors, play_with_predicate, replay, replay_with_predicate,
 };

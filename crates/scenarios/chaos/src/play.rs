@@ -48,7 +48,7 @@ fn run_with_nemesis(
 ) -> Outcome {
     let mut nemesis = Nemesis::new(case, restarts_wiped_members);
     let mut run = CheckedRun::new(case.options(), case.seed, fails_when, &mut on_step);
-    while run.failure.is_none() && run.world.steps() < case.events {
+    while run.failure.is_none() && run.world.steps() < case.steps {
         if let Some(action) = nemesis.poll_action(run.world.steps(), &run.world) {
             run.run_due_events();
             run.inject_and_add_to_schedule(action);
@@ -85,7 +85,7 @@ pub fn replay_with_predicate(
         fails_when,
         &mut on_step,
     );
-    for timed in &schedule.deeds {
+    for timed in &schedule.actions {
         run.advance_to(timed.time);
         run.inject_and_add_to_schedule(timed.action.clone());
     }
@@ -123,13 +123,13 @@ mod tests {
             let case = Case {
                 seed,
                 members: 3,
-                events: 500,
+                steps: 500,
                 profile: Profile::Everything,
                 rules: Rules::all(),
             };
             let (first, outcome) =
                 run_and_hash_trace(|trace| play(&case, |events| trace.extend_from_slice(events)));
-            let schedule = &outcome.story;
+            let schedule = &outcome.schedule;
             let (again, _) = run_and_hash_trace(|trace| {
                 replay(schedule, |events| trace.extend_from_slice(events))
             });

@@ -1,6 +1,6 @@
 //! The recovery phase of a chaos run, which heals all faults and checks liveness.
 
-use super::failure::{MAX_ELECTION_TIMEOUTS, Stuck};
+use super::failure::{LivenessFailure, MAX_ELECTION_TIMEOUTS};
 use super::membership::{current_conf_state, is_operator_busy};
 use super::replace::replace_failed_members;
 use super::run::CheckedRun;
@@ -34,7 +34,7 @@ const HEALED_DISK: DiskOptions = DiskOptions {
 const PROBE_KEY: &str = "calm";
 
 /// Heals all faults, and checks that the cluster makes progress.
-pub(super) fn recover(run: &mut CheckedRun<'_>) -> Result<(), Stuck> {
+pub(super) fn recover(run: &mut CheckedRun<'_>) -> Result<(), LivenessFailure> {
     heal_all_faults(run);
     let options = run.world.options();
     let timeout = options.raft.election_timeout_max * TICK_US;
@@ -45,7 +45,7 @@ pub(super) fn recover(run: &mut CheckedRun<'_>) -> Result<(), Stuck> {
         let members = describe_nodes(&run.world, |node| {
             format!("{:?} in term {}", node.role(), node.term())
         });
-        return Err(Stuck::NoLeader { members });
+        return Err(LivenessFailure::NoLeader { members });
     }
     // Wait for earlier requests to finish before sending new ones. Faults may have dropped them, and a leader rejects
     // new proposals while too many entries are uncommitted.
@@ -73,7 +73,7 @@ pub(super) fn recover(run: &mut CheckedRun<'_>) -> Result<(), Stuck> {
     let all_ended = run.wait_until(max_wait_us, no_pending_requests) && all_ended;
     let requests = run.timeout_count() + run.world.pending_operations().count();
     if !old_requests_ended || !all_ended || requests > 0 {
-        return Err(Stuck::Unanswered { requests });
+        return Err(LivenessFailure::Unanswered { requests });
     }
     if !run.wait_until(max_wait_us, logs_converged) {
         let members = describe_nodes(&run.world, |node| {
@@ -83,7 +83,7 @@ pub(super) fn recover(run: &mut CheckedRun<'_>) -> Result<(), Stuck> {
                 node.commit_index()
             )
         });
-        return Err(Stuck::LogsDiffer { members });
+        return Err(LivenessFailure::LogsDiffer { members });
     }
     let until = run.world.now().after(WATCH_CATCH_UP_TIMEOUT_US);
     while run.lagging_watch_count() > 0 {
@@ -91,7 +91,7 @@ pub(super) fn recover(run: &mut CheckedRun<'_>) -> Result<(), Stuck> {
             let watches = run.lagging_watch_count();
             return match run.failure {
                 Some(_) => Ok(()),
-                None => Err(Stuck::WatchesBehind { watches }),
+                None => Err(LivenessFailure::WatchesBehind { watches }),
             };
         }
     }

@@ -61,7 +61,7 @@ impl<'a> CheckedRun<'a> {
             schedule: FaultSchedule {
                 options,
                 seed,
-                deeds: Vec::new(),
+                actions: Vec::new(),
                 end: SimTime::ZERO,
             },
             recorded_actions: Vec::new(),
@@ -101,7 +101,7 @@ impl<'a> CheckedRun<'a> {
     pub fn inject_and_add_to_schedule(&mut self, action: Action) {
         let time = self.world.now();
         if self.failure.is_none() && self.execute_action(action.clone()).is_ok() {
-            self.schedule.deeds.push(TimedAction { time, action });
+            self.schedule.actions.push(TimedAction { time, action });
         }
     }
 
@@ -173,7 +173,7 @@ impl<'a> CheckedRun<'a> {
             violations,
         };
         if fails_when(moment) {
-            self.failure.get_or_insert(Failure::Met);
+            self.failure.get_or_insert(Failure::PredicateMatched);
         }
     }
 
@@ -224,7 +224,7 @@ impl<'a> CheckedRun<'a> {
                 actions: self.recorded_actions,
                 end: Position::of(&self.world),
             },
-            story: self.schedule,
+            schedule: self.schedule,
             steps: self.world.steps(),
             failure: self.failure,
         }

@@ -19,8 +19,7 @@ pub struct FaultSchedule {
     pub options: WorldOptions,
     pub seed: u64,
     /// The schedule's actions, both faults and client actions, in time order.
-    #[doc(alias = "actions")]
-    pub deeds: Vec<TimedAction>,
+    pub actions: Vec<TimedAction>,
     /// The time at which fault injection ends and the recovery phase begins.
     pub end: SimTime,
 }
@@ -30,8 +29,7 @@ pub struct FaultSchedule {
 pub struct Outcome {
     /// The run's fault schedule: the actions injected before the recovery phase. Pass it to [`replay`](super::replay)
     /// to repeat the run.
-    #[doc(alias = "schedule")]
-    pub story: FaultSchedule,
+    pub schedule: FaultSchedule,
     /// A recording of the whole run, including the recovery phase.
     pub recording: Recording,
     /// The number of simulation steps executed. A step is one event, such as a message delivery or a timer expiry, or

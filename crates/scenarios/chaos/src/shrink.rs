@@ -36,16 +36,16 @@ pub fn shrink(
     };
     let mut best = fails(schedule)?;
     loop {
-        let before = best.story.clone();
+        let before = best.schedule.clone();
         for members in 1..before.options.members {
-            if let Some(outcome) = fails(&with_member_count(&best.story, members)) {
+            if let Some(outcome) = fails(&with_member_count(&best.schedule, members)) {
                 best = outcome;
                 break;
             }
         }
         best = shrink_actions(best, &mut fails);
         best = shrink_waits(best, &mut fails);
-        if best.story == before {
+        if best.schedule == before {
             return Some(best);
         }
     }
@@ -59,7 +59,7 @@ fn with_member_count(schedule: &FaultSchedule, members: usize) -> FaultSchedule 
     let mut smaller = schedule.clone();
     smaller.options.members = members;
     let exists = |id: &NodeId| id.0 <= members as u64;
-    for timed in &mut smaller.deeds {
+    for timed in &mut smaller.actions {
         if let Action::Partition { groups } = &mut timed.action {
             groups.iter_mut().for_each(|group| group.retain(exists));
         }
@@ -73,13 +73,13 @@ fn shrink_actions(
     mut best: Outcome,
     fails: &mut impl FnMut(&FaultSchedule) -> Option<Outcome>,
 ) -> Outcome {
-    let mut size = best.story.deeds.len();
+    let mut size = best.schedule.actions.len();
     while size > 0 {
         let mut at = 0;
-        while at < best.story.deeds.len() {
-            let mut shorter = best.story.clone();
-            let end = (at + size).min(shorter.deeds.len());
-            shorter.deeds.drain(at..end);
+        while at < best.schedule.actions.len() {
+            let mut shorter = best.schedule.clone();
+            let end = (at + size).min(shorter.actions.len());
+            shorter.actions.drain(at..end);
             match fails(&shorter) {
                 Some(outcome) => best = outcome,
                 None => at = end,
@@ -96,9 +96,9 @@ fn shrink_waits(
     mut best: Outcome,
     fails: &mut impl FnMut(&FaultSchedule) -> Option<Outcome>,
 ) -> Outcome {
-    for index in 0..=best.story.deeds.len() {
+    for index in 0..=best.schedule.actions.len() {
         for divisor in [1, 2, 4] {
-            let Some(shorter) = shorten_wait(&best.story, index, divisor) else {
+            let Some(shorter) = shorten_wait(&best.schedule, index, divisor) else {
                 break;
             };
             if let Some(outcome) = fails(&shorter) {
@@ -118,16 +118,16 @@ fn shorten_wait(schedule: &FaultSchedule, index: usize, divisor: u64) -> Option<
     let time_of = |timed: &TimedAction| timed.time;
     let before = index
         .checked_sub(1)
-        .and_then(|before| schedule.deeds.get(before));
+        .and_then(|before| schedule.actions.get(before));
     let before = before.map_or(SimTime::ZERO, time_of);
-    let at = schedule.deeds.get(index).map_or(schedule.end, time_of);
+    let at = schedule.actions.get(index).map_or(schedule.end, time_of);
     let cut = at.since(before) / divisor;
     if cut < 1_000 {
         return None;
     }
     let earlier = |time: SimTime| SimTime(time.0 - cut);
     let mut shorter = schedule.clone();
-    for timed in &mut shorter.deeds[index.min(schedule.deeds.len())..] {
+    for timed in &mut shorter.actions[index.min(schedule.actions.len())..] {
         timed.time = earlier(timed.time);
     }
     shorter.end = earlier(shorter.end);
@@ -152,21 +152,21 @@ mod tests {
         let schedule = FaultSchedule {
             options: WorldOptions::with_members(5),
             seed: 7,
-            deeds: vec![TimedAction {
+            actions: vec![TimedAction {
                 time: SimTime::ZERO,
                 action: groups(&[&[1, 5], &[2, 3, 4]]),
             }],
             end: SimTime::ZERO,
         };
         let smaller = with_member_count(&schedule, 3);
-        assert_eq!(smaller.deeds[0].action, groups(&[&[1], &[2, 3]]));
+        assert_eq!(smaller.actions[0].action, groups(&[&[1], &[2, 3]]));
     }
 
     fn runs_without_majority() -> impl Iterator<Item = Outcome> {
         let case = |seed| Case {
             seed,
             members: 4,
-            events: 2000,
+            steps: 2000,
             profile: Profile::Everything,
             rules: Rules::all().without(Rule::MajorityQuorum),
         };
@@ -182,17 +182,24 @@ mod tests {
             time: SimTime::ZERO,
             action: Action::Heal,
         };
-        found.story.deeds = vec![heal; MAX_TRIALS as usize];
+        found.schedule.actions = vec![heal; MAX_TRIALS as usize];
         let mut replays = 0;
-        let shrunk = shrink(&found.story, found.failure.as_ref().unwrap(), |schedule| {
-            replays += 1;
-            let failure = found.failure.clone().filter(|_| *schedule == found.story);
-            Outcome {
-                failure,
-                ..found.clone()
-            }
-        });
-        assert_eq!(shrunk.unwrap().story, found.story);
+        let shrunk = shrink(
+            &found.schedule,
+            found.failure.as_ref().unwrap(),
+            |schedule| {
+                replays += 1;
+                let failure = found
+                    .failure
+                    .clone()
+                    .filter(|_| *schedule == found.schedule);
+                Outcome {
+                    failure,
+                    ..found.clone()
+                }
+            },
+        );
+        assert_eq!(shrunk.unwrap().schedule, found.schedule);
         assert_eq!(replays, MAX_TRIALS);
     }
 
@@ -200,22 +207,24 @@ mod tests {
     fn shrunk_run_is_shorter_with_same_failure() {
         // Skip runs that fail during the first election, because they leave nothing to shrink.
         let is_late =
-            |outcome: &Outcome| outcome.failure.is_some() && outcome.story.end.0 > 1_000_000;
+            |outcome: &Outcome| outcome.failure.is_some() && outcome.schedule.end.0 > 1_000_000;
         let found = runs_without_majority().find(is_late);
         let found = found.expect("some seed fails without majority quorums");
         let failure = found.failure.expect("the run failed");
-        let shrunk = shrink(&found.story, &failure, |schedule| replay(schedule, |_| ()))
-            .expect("the failure reproduces");
+        let shrunk = shrink(&found.schedule, &failure, |schedule| {
+            replay(schedule, |_| ())
+        })
+        .expect("the failure reproduces");
         assert!(
             shrunk
                 .failure
                 .is_some_and(|other| other.is_same_kind(&failure))
         );
-        let (before, after) = (found.story.deeds.len(), shrunk.story.deeds.len());
+        let (before, after) = (found.schedule.actions.len(), shrunk.schedule.actions.len());
         assert!(after <= before / 4, "{before} actions became {after}");
-        assert!(shrunk.story.end < found.story.end);
+        assert!(shrunk.schedule.end < found.schedule.end);
         assert!(
-            shrunk.story.options.members < 4,
+            shrunk.schedule.options.members < 4,
             "the cluster should shrink"
         );
     }

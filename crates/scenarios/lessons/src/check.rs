@@ -83,7 +83,7 @@ fn check_required_tools(lesson: &Lesson, index: usize) -> Option<Lint> {
     step.task.as_ref()?;
     let steps = lesson.steps[..=index].iter();
     let open: Vec<UiPart> = steps.flat_map(Step::ui_parts).collect();
-    let mut script = lesson.script.statements[step.story.clone()].iter();
+    let mut script = lesson.script.statements[step.script.clone()].iter();
     let (name, text) = script.find_map(|statement| {
         let (name, tools) = panels_for_statement(&statement.kind)?;
         let is_missing = !tools.iter().any(|tool| open.contains(tool));
@@ -117,12 +117,12 @@ fn panels_for_statement(kind: &StatementKind) -> Option<(&'static str, &'static 
 /// link labelled "infra2" that highlights infra1. `names` are the members' custom names, if any.
 fn check_member_references(step: &Step, played: &PlayedStep, names: &[String]) -> Vec<Lint> {
     let mut lints = Vec::new();
-    for HighlightedText { text, halos } in played.texts_and_highlights(step) {
-        for (index, highlight) in halos.iter().enumerate() {
+    for HighlightedText { text, highlights } in played.texts_and_highlights(step) {
+        for (index, highlight) in highlights.iter().enumerate() {
             let Highlight::Members(members) = highlight else {
                 continue;
             };
-            let links = |span: &&StyledSpan| span.link == Some(Link::Mark(index));
+            let links = |span: &&StyledSpan| span.link == Some(Link::Highlight(index));
             let label = text.spans().find(links).map(|span| span.text.trim());
             let named = label.and_then(|label| {
                 let custom = zip(1.., names).find(|(_, name)| *name == label);
@@ -168,7 +168,7 @@ fn check_goals(
         let message = format!("this goal is already met when the task starts: {goal}");
         return Some(Lint::at_step(step, message));
     }
-    if let Some(until) = &task.still_until {
+    if let Some(until) = &task.frozen_until {
         session.seek(played_step.from.time);
         if !until.holds(session.moment(), &played_step.names) {
             let until = &until.text;
@@ -192,7 +192,7 @@ pub fn compare_translation(lesson: &Lesson, other: &Lesson) -> Vec<Lint> {
         let message = format!("`minutes` is {} in the other language", other.minutes);
         report(1, message);
     }
-    if lesson.more.is_some() != other.more.is_some() {
+    if lesson.further_practice.is_some() != other.further_practice.is_some() {
         report(1, "`more` is set in only one language".to_owned());
     }
     let (start, others) = (&lesson.script.start, &other.script.start);
@@ -233,7 +233,8 @@ fn step_differences(step: &Step, other: &Step) -> Vec<&'static str> {
     let answers = |step: &Step| {
         let choices = |question: &Question| {
             let choices = question.choices.iter();
-            let choices = choices.map(|choice| (choice.is_right, sorted_targets(&choice.reply)));
+            let choices =
+                choices.map(|choice| (choice.is_correct, sorted_targets(&choice.feedback)));
             (sorted_targets(&question.text), choices.collect::<Vec<_>>())
         };
         step.question.as_ref().map(choices)
@@ -243,12 +244,12 @@ fn step_differences(step: &Step, other: &Step) -> Vec<&'static str> {
         let goals = task.goals.iter().map(|goal| goal.condition.tests.clone());
         let hints = task.hints.iter().map(sorted_targets);
         let goal_hints = task.goals.iter().map(|goal| goal.hints.clone());
-        let until = task.still_until.as_ref().map(|until| until.tests.clone());
+        let until = task.frozen_until.as_ref().map(|until| until.tests.clone());
         let hints: (Vec<_>, Vec<_>) = (hints.collect(), goal_hints.collect());
         Some((task.show.clone(), until, goals.collect::<Vec<_>>(), hints))
     };
     let mut differences = Vec::new();
-    if (&step.story, &step.rest) != (&other.story, &other.rest) {
+    if (&step.script, &step.continuation) != (&other.script, &other.continuation) {
         differences.push("the script differs");
     }
     if sorted_targets(&step.text) != sorted_targets(&other.text) {
@@ -265,7 +266,11 @@ fn step_differences(step: &Step, other: &Step) -> Vec<&'static str> {
 
 /// Returns a text's highlight targets as sorted strings, since a translation may mention them in a different order.
 fn sorted_targets(text: &Text) -> Vec<String> {
-    let mut marks: Vec<String> = text.marks.iter().map(|mark| format!("{mark:?}")).collect();
+    let mut marks: Vec<String> = text
+        .highlight_targets
+        .iter()
+        .map(|mark| format!("{mark:?}"))
+        .collect();
     marks.shared_sort();
     marks
 }

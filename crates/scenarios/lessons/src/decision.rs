@@ -103,8 +103,8 @@ impl RuleOffRun {
         session.go_live();
         let stop = session.position();
         let choices = step.question.iter().flat_map(|question| &question.choices);
-        let replies: Vec<Vec<Highlight>> = choices
-            .map(|choice| resolve_highlights(&choice.reply, session, &original.names))
+        let feedback: Vec<Vec<Highlight>> = choices
+            .map(|choice| resolve_highlights(&choice.feedback, session, &original.names))
             .collect();
         let mut actions = session.recording().actions;
         actions.retain(|it| !it.action.is_scheduling_decision());
@@ -119,7 +119,7 @@ impl RuleOffRun {
             end: stop,
             moments: Vec::new(),
             actions,
-            replies,
+            feedback,
             ..original.clone()
         }
     }

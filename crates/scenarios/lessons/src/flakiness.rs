@@ -83,10 +83,10 @@ fn simulate_attempt(student: u64, guide: &Guide, session: &Session, step: &Step)
     let (mut guide, mut session) = (guide.clone(), session.clone());
     let script = guide.lesson().script.clone();
     let mut runner =
-        Runner::new_at_statement(script, step.story.start, guide.played_step().names.clone());
+        Runner::new_at_statement(script, step.script.start, guide.played_step().names.clone());
     let mut delay_us = 0;
     advance_until_frozen(student * START_STAGGER_US, &mut guide, &mut session);
-    while runner.statement_index() < step.story.end && guide.phase() == StepPhase::Doing {
+    while runner.statement_index() < step.script.end && guide.phase() == StepPhase::Solving {
         let waits = matches!(
             runner.statement().map(|statement| &statement.kind),
             Some(StatementKind::Wait(_) | StatementKind::WaitUntil { .. } | StatementKind::Step(_))
@@ -109,12 +109,12 @@ fn simulate_attempt(student: u64, guide: &Guide, session: &Session, step: &Step)
         }
     }
     for _ in 0..GOAL_TIMEOUT_US / POLL_INTERVAL_US {
-        if guide.phase() != StepPhase::Doing {
+        if guide.phase() != StepPhase::Solving {
             break;
         }
         advance_until_frozen(POLL_INTERVAL_US, &mut guide, &mut session);
     }
-    if guide.phase() == StepPhase::Doing {
+    if guide.phase() == StepPhase::Solving {
         return AttemptOutcome::MissedGoal(guide.goals_reached());
     }
     session.advance(MIN_GOAL_HOLD_US);

@@ -191,7 +191,7 @@ impl Guide {
     pub fn text(&self) -> HighlightedText<'_> {
         HighlightedText {
             text: &self.step().text,
-            halos: &self.played_step().text,
+            highlights: &self.played_step().text,
         }
     }
 
@@ -207,8 +207,8 @@ impl Guide {
     pub fn goals_reached(&self) -> usize {
         let goals = self.task().map_or(0, |task| task.goals.len());
         match (self.phase, &self.sandbox, &self.demo_goal_tracker) {
-            (StepPhase::Doing, Some(sandbox), _) => sandbox.goal_tracker.reached_count(),
-            (StepPhase::Showing | StepPhase::Done { by_learner: false }, _, Some(demo)) => {
+            (StepPhase::Solving, Some(sandbox), _) => sandbox.goal_tracker.reached_count(),
+            (StepPhase::Demonstrating | StepPhase::Done { by_student: false }, _, Some(demo)) => {
                 demo.reached_count()
             }
             (StepPhase::Done { .. }, ..) => goals,
@@ -251,8 +251,8 @@ impl Guide {
         }
         let choice = self.chosen_answer?;
         Some(HighlightedText {
-            text: &self.question()?.choices.get(choice)?.reply,
-            halos: self.played_step().replies.get(choice)?,
+            text: &self.question()?.choices.get(choice)?.feedback,
+            highlights: self.played_step().feedback.get(choice)?,
         })
     }
 
@@ -265,17 +265,17 @@ impl Guide {
     /// Returns the highlights of the lesson text, hint or feedback that is currently displayed.
     pub fn highlights(&self) -> Vec<&Highlight> {
         match self.phase {
-            StepPhase::Doing if !self.hint_indices.is_empty() => {
+            StepPhase::Solving if !self.hint_indices.is_empty() => {
                 let last = self.revealed_hints().pop();
-                last.into_iter().flat_map(|hint| hint.halos).collect()
+                last.into_iter().flat_map(|hint| hint.highlights).collect()
             }
-            StepPhase::Reading | StepPhase::Asking | StepPhase::Doing => {
+            StepPhase::Reading | StepPhase::Asking | StepPhase::Solving => {
                 let played = self.played_step();
                 played.text.iter().chain(&played.question).collect()
             }
             StepPhase::Stopped => {
                 let feedback = self.feedback().into_iter();
-                feedback.flat_map(|text| text.halos).collect()
+                feedback.flat_map(|text| text.highlights).collect()
             }
             _ => Vec::new(),
         }

@@ -20,8 +20,7 @@ pub enum UiPart {
     /// `console`: the `etcdctl` console.
     Console,
     /// `futures`: the chart that shows which combinations of member failures the latest write would survive.
-    #[doc(alias = "FailureScenarios")]
-    Futures,
+    FailureScenarios,
     /// `pods`: the Pods of the Kubernetes demo. The demo is drawn in the cluster diagram, so a lesson can highlight it
     /// without opening a panel.
     Pods,

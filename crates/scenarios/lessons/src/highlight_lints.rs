@@ -19,7 +19,7 @@ pub(super) fn lint_hidden_highlights(
     session: &mut Session,
 ) -> Vec<Lint> {
     let first = played.text.iter().chain(&played.question);
-    let replies = played.replies.iter().flatten();
+    let replies = played.feedback.iter().flatten();
     let mut lints = Vec::new();
     for (at, highlights) in [
         (played.from, first.collect::<Vec<_>>()),

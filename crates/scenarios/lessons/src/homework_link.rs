@@ -59,7 +59,7 @@ impl Homework {
         Ok(Submission {
             lesson: self.lesson.clone(),
             step,
-            by: self.by.clone(),
+            student: self.by.clone(),
             run: Saved::from_text(code)?,
         })
     }
@@ -151,7 +151,7 @@ impl From<Submission> for Homework {
     fn from(submission: Submission) -> Homework {
         Homework {
             lesson: submission.lesson,
-            by: submission.by,
+            by: submission.student,
             runs: [(submission.step, submission.run.to_base64url())].into(),
             explanations: BTreeMap::new(),
         }

@@ -13,11 +13,9 @@ pub struct Lesson {
     /// The estimated time to complete the lesson.
     pub minutes: u32,
     /// The learning objective, as one sentence.
-    #[doc(alias = "objective")]
-    pub learn: String,
+    pub objective: String,
     /// A suggestion for further practice, shown at the end of the lesson.
-    #[doc(alias = "further_practice")]
-    pub more: Option<String>,
+    pub further_practice: Option<String>,
     /// The lesson's steps; never empty.
     pub steps: Vec<Step>,
     /// The script blocks of all steps, combined. Line numbers refer to the lesson's Markdown file.
@@ -35,12 +33,10 @@ pub struct Step {
     pub question: Option<Question>,
     pub task: Option<Task>,
     /// The step's first script block, as indices of statements in [`Lesson::script`]. May be empty.
-    #[doc(alias = "script")]
-    pub story: Range<usize>,
+    pub script: Range<usize>,
     /// The step's second script block, as indices of statements in [`Lesson::script`]. It plays after the pause that
     /// follows the first block. May be empty.
-    #[doc(alias = "continuation")]
-    pub rest: Range<usize>,
+    pub continuation: Range<usize>,
 }
 
 impl Lesson {
@@ -53,7 +49,7 @@ impl Lesson {
     /// Returns the index of the `start` statement that creates the cluster used by `step`. Returns `None` if the step
     /// uses the initial cluster, which is started above the lesson's first step.
     pub(super) fn cluster_start_index(&self, step: usize) -> Option<usize> {
-        let before = &self.script.statements[..self.steps.get(step)?.story.start];
+        let before = &self.script.statements[..self.steps.get(step)?.script.start];
         { before.iter() }.rposition(|statement| matches!(statement.kind, StatementKind::Start(_)))
     }
 
@@ -90,7 +86,7 @@ impl Step {
     /// Returns the step's main text, quiz question, answer feedback and hints, in that order.
     pub fn texts(&self) -> impl Iterator<Item = &Text> {
         let quiz = self.question.iter().flat_map(|question| {
-            let replies = question.choices.iter().map(|choice| &choice.reply);
+            let replies = question.choices.iter().map(|choice| &choice.feedback);
             [&question.text].into_iter().chain(replies)
         });
         let hints = self.task.iter().flat_map(|task| &task.hints);
@@ -100,7 +96,7 @@ impl Step {
     /// Returns the UI parts that the step's texts highlight or its task needs.
     pub fn ui_parts(&self) -> impl Iterator<Item = UiPart> {
         let needed = self.task.iter().flat_map(|task| &task.show).copied();
-        let marks = self.texts().flat_map(|text| &text.marks);
+        let marks = self.texts().flat_map(|text| &text.highlight_targets);
         let mentioned = marks.filter_map(|mark| match mark {
             HighlightTarget::Part(part) => Some(*part),
             HighlightTarget::Entry(_) => Some(UiPart::Log),
@@ -123,11 +119,9 @@ pub struct Question {
 pub struct Choice {
     pub text: Vec<StyledSpan>,
     /// Whether this is the correct answer.
-    #[doc(alias = "is_correct")]
-    pub is_right: bool,
+    pub is_correct: bool,
     /// The feedback shown to a student who chose this answer, once playback has stopped.
-    #[doc(alias = "feedback")]
-    pub reply: Text,
+    pub feedback: Text,
 }
 
 /// An exercise in which the student acts on the cluster to reach one or more goals.
@@ -139,8 +133,7 @@ pub struct Task {
     pub goals: Vec<Goal>,
     pub hints: Vec<Text>,
     /// A condition that unfreezes simulated time. Until it holds, all of the student's actions happen at one instant.
-    #[doc(alias = "frozen_until")]
-    pub still_until: Option<Condition>,
+    pub frozen_until: Option<Condition>,
 }
 
 #[derive(Clone, PartialEq, Eq, Debug)]
@@ -178,8 +171,7 @@ pub struct Moral {
     /// The Raft rule, phrased in the first person as the member would state it.
     pub rule: Vec<StyledSpan>,
     /// The safety property that the Raft rule protects.
-    #[doc(alias = "safety_property")]
-    pub promise: Vec<StyledSpan>,
+    pub safety_property: Vec<StyledSpan>,
 }
 
 /// The data that a `puzzle` block has in addition to its [`Task`].

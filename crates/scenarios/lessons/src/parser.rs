@@ -88,8 +88,8 @@ impl Lesson {
                 let lesson = Lesson {
                     title: front.title,
                     minutes: front.minutes,
-                    learn: front.objective,
-                    more: front.further_practice,
+                    objective: front.objective,
+                    further_practice: front.further_practice,
                     steps,
                     script,
                 };
@@ -150,10 +150,14 @@ impl<'a> Parser<'a> {
         }
         self.check_step(heading, section);
         let mut text = Text::default();
-        text.blocks = self.parse_blocks(section, 0..section.script_block_end(), &mut text.marks);
+        text.blocks = self.parse_blocks(
+            section,
+            0..section.script_block_end(),
+            &mut text.highlight_targets,
+        );
         self.check_epilogue(section);
         for fence in section.fences_tagged("look") {
-            self.parse_highlight_block(fence, &mut text.marks);
+            self.parse_highlight_block(fence, &mut text.highlight_targets);
         }
         let quiz = section.fences_tagged("ask").next();
         let (mut question, answers) = quiz.map(|fence| self.parse_question(fence)).unzip();
@@ -171,7 +175,7 @@ impl<'a> Parser<'a> {
         let stop = self.script_parser.statement_count();
         if let Some(Question { choices, .. }) = &mut question {
             for (choice, answer) in choices.iter_mut().zip(answers) {
-                choice.reply = self.parse_text(answer.feedback);
+                choice.feedback = self.parse_text(answer.feedback);
             }
         }
         if let Some(fence) = scripts.next() {
@@ -183,8 +187,8 @@ impl<'a> Parser<'a> {
             text,
             question,
             task,
-            story: start..stop,
-            rest: stop..self.script_parser.statement_count(),
+            script: start..stop,
+            continuation: stop..self.script_parser.statement_count(),
         };
         let explain = section.fences_tagged("explain").next();
         let extras = StepExtras {

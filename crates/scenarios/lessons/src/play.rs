@@ -29,8 +29,7 @@ pub struct PlayedStep {
     pub end: Position,
     /// The simulated time for which the step's text stays accurate: from the start of the step until a member would
     /// change its role, term or log.
-    #[doc(alias = "stable_duration_us")]
-    pub calm_us: u64,
+    pub stable_duration_us: u64,
     /// The positions in this step at which a `wait until` statement or a request without `via` finished waiting. The UI
     /// may slow playback just before each one.
     pub moments: Vec<Position>,
@@ -43,8 +42,7 @@ pub struct PlayedStep {
     /// The resolved highlights of each of the task's hints.
     pub hints: Vec<Vec<Highlight>>,
     /// The highlights of each quiz answer's feedback, resolved against the cluster's state at the position `stop`.
-    #[doc(alias = "feedback")]
-    pub replies: Vec<Vec<Highlight>>,
+    pub feedback: Vec<Vec<Highlight>>,
     /// The script's `let` variables at the start of the step, each bound to a cluster member.
     pub names: NameBindings,
 }
@@ -53,9 +51,8 @@ pub struct PlayedStep {
 #[derive(Clone, Copy, PartialEq, Debug)]
 pub struct HighlightedText<'a> {
     pub text: &'a Text,
-    /// The resolved highlights, one for each target in [`Text::marks`].
-    #[doc(alias = "highlights")]
-    pub halos: &'a [Highlight],
+    /// The resolved highlights, one for each target in [`Text::highlight_targets`].
+    pub highlights: &'a [Highlight],
 }
 
 impl PlayedStep {
@@ -66,8 +63,11 @@ impl PlayedStep {
     ) -> impl Iterator<Item = HighlightedText<'a>> {
         let question = step.question.iter().map(|_| &self.question);
         let halos = [&self.text].into_iter().chain(question);
-        let halos = halos.chain(&self.replies).chain(&self.hints);
-        let pair = |(text, halos): (&'a Text, &'a Vec<Highlight>)| HighlightedText { text, halos };
+        let halos = halos.chain(&self.feedback).chain(&self.hints);
+        let pair = |(text, highlights): (&'a Text, &'a Vec<Highlight>)| HighlightedText {
+            text,
+            highlights,
+        };
         step.texts().zip(halos).map(pair)
     }
 }
@@ -110,7 +110,7 @@ pub(super) fn play_and_seek_to_step(
         if is_over && saved.is_none() {
             saved = Some(session.clone());
         }
-        run_statements(0..step.story.start, &mut runner, &mut session)?;
+        run_statements(0..step.script.start, &mut runner, &mut session)?;
         steps.push(play_step(step, &mut runner, &mut session)?);
     }
     // The last statement may have violated a safety property.
@@ -131,7 +131,7 @@ pub(super) fn replay_cluster_of_step(lesson: &Lesson, step: usize) -> Option<Ses
     let mut session = lesson.script.session(None).ok()?;
     let (script, first) = (lesson.script.clone(), start.unwrap_or(0));
     let mut runner = Runner::new_at_statement(script, first, NameBindings::new());
-    run_statements(0..last.rest.end, &mut runner, &mut session).ok()?;
+    run_statements(0..last.continuation.end, &mut runner, &mut session).ok()?;
     Some(session)
 }
 
@@ -182,26 +182,27 @@ fn play_step(
     let prompt = question.map(|question| resolve(&question.text));
     let hints = step.task.iter().flat_map(|task| &task.hints);
     let hints = hints.map(resolve).collect();
-    let mut moments = run_statements(step.story.clone(), runner, session)?;
+    let mut moments = run_statements(step.script.clone(), runner, session)?;
     let stop = session.position();
     let mut actions = session.recording().actions;
     actions.retain(|it| it.step > from.step && !it.action.is_scheduling_decision());
     let choices = question.into_iter().flat_map(|question| &question.choices);
-    let replies = choices.map(|choice| resolve_highlights(&choice.reply, session, runner.names()));
-    let replies = replies.collect();
-    moments.extend(run_statements(step.rest.clone(), runner, session)?);
+    let replies =
+        choices.map(|choice| resolve_highlights(&choice.feedback, session, runner.names()));
+    let feedback = replies.collect();
+    moments.extend(run_statements(step.continuation.clone(), runner, session)?);
     moments.dedup();
     Ok(PlayedStep {
         from,
         stop,
         end: session.position(),
-        calm_us,
+        stable_duration_us: calm_us,
         moments,
         actions,
         text,
         question: prompt.unwrap_or_default(),
         hints,
-        replies,
+        feedback,
         names,
     })
 }
@@ -274,5 +275,5 @@ pub(super) fn resolve_highlights(
         HighlightTarget::Entry(index) => Highlight::Entry(*index),
         HighlightTarget::Part(part) => Highlight::Part(*part),
     };
-    text.marks.iter().map(resolve).collect()
+    text.highlight_targets.iter().map(resolve).collect()
 }

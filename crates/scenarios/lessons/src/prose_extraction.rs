@@ -26,9 +26,9 @@ pub fn extract_prose(source: &str) -> Vec<StepProse> {
         .map(|((step, extras), epilogue)| step_prose(step, extras, &epilogue))
         .collect();
     if let Some(last) = steps.last_mut() {
-        let front_matter = [&lesson.title, &lesson.learn].into_iter();
+        let front_matter = [&lesson.title, &lesson.objective].into_iter();
         let spans = front_matter
-            .chain(&lesson.more)
+            .chain(&lesson.further_practice)
             .map(|text| StyledSpan::plain(text));
         last.skippable.extend(spans);
     }
@@ -44,10 +44,10 @@ fn step_prose(step: &Step, extras: &StepExtras, epilogue: &Text) -> StepProse {
         for choice in &question.choices {
             incidental.extend_from_slice(&choice.text);
             // A decision question repeats until it is answered correctly, so every student sees that feedback.
-            if choice.is_right && extras.decision.is_some() {
-                add(&mut essential, &choice.reply);
+            if choice.is_correct && extras.decision.is_some() {
+                add(&mut essential, &choice.feedback);
             } else {
-                add(&mut incidental, &choice.reply);
+                add(&mut incidental, &choice.feedback);
             }
         }
     }
@@ -65,7 +65,7 @@ fn step_prose(step: &Step, extras: &StepExtras, epilogue: &Text) -> StepProse {
     let decision = extras.decision.as_ref();
     if let Some(moral) = decision.and_then(|decision| decision.moral.as_ref()) {
         essential.extend_from_slice(&moral.rule);
-        essential.extend_from_slice(&moral.promise);
+        essential.extend_from_slice(&moral.safety_property);
     }
     for near_miss in extras.puzzle.iter().flat_map(|extra| &extra.near_misses) {
         incidental.extend_from_slice(&near_miss.text);

@@ -11,7 +11,7 @@ use std::ops::Range;
 pub fn step_epilogues(lesson: &str) -> Vec<Text> {
     let text = |section: Section<'_>| Text {
         blocks: section.blocks(section.epilogue_range(), &mut |_, _| None),
-        marks: Vec::new(),
+        highlight_targets: Vec::new(),
     };
     step_sections(lesson).map(text).collect()
 }

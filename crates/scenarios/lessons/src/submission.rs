@@ -31,8 +31,7 @@ pub struct Submission {
     /// The 0-based index of the lesson step.
     pub step: usize,
     /// The student's name, which may be empty. It is untrusted input.
-    #[doc(alias = "student")]
-    pub by: String,
+    pub student: String,
     pub run: Saved,
 }
 
@@ -44,8 +43,7 @@ pub struct Grade {
     /// The number of actions the student took up to the last goal, or in total if the task was not solved.
     pub actions: usize,
     /// The hash of the run's trace up to the last goal (or its end, if unsolved). Identical runs have the same hash.
-    #[doc(alias = "trace_hash")]
-    pub fingerprint: u64,
+    pub trace_hash: u64,
 }
 
 /// An error in decoding or grading a [`Submission`].
@@ -115,7 +113,7 @@ impl Submission {
         Submission {
             lesson: lesson.to_owned(),
             step,
-            by: sanitize_name(by),
+            student: sanitize_name(by),
             run: run.clone().into(),
         }
     }
@@ -128,7 +126,7 @@ impl Submission {
         let run = self.run.to_link()?;
         let (lesson, step) = (percent_encode(&self.lesson), self.step + 1);
         let link = format!("{run}&lesson={lesson}&step={step}");
-        Ok(match &self.by[..] {
+        Ok(match &self.student[..] {
             "" => link,
             by => format!("{link}&by={}", percent_encode(by)),
         })
@@ -148,7 +146,7 @@ impl Submission {
         Ok(Submission {
             lesson,
             step,
-            by: field("by").unwrap_or_default(),
+            student: field("by").unwrap_or_default(),
             run,
         })
     }
@@ -193,7 +191,7 @@ impl Submission {
         }
     }
 
-    /// Grades the run against one version of the lesson; `hash` computes [`Grade::fingerprint`]. The `bool` is `false`
+    /// Grades the run against one version of the lesson; `hash` computes [`Grade::trace_hash`]. The `bool` is `false`
     /// if the run continues after solving the task, a sign that it was recorded for a different version of the lesson.
     fn grade_against(
         &self,
@@ -232,7 +230,7 @@ impl Submission {
         let grade = Grade {
             is_reached: reached.is_some(),
             actions: action_steps.filter(|step| graded.contains(step)).count(),
-            fingerprint: hash(&session),
+            trace_hash: hash(&session),
         };
         Ok((grade, session.position() == recording.end))
     }

@@ -7,9 +7,8 @@ use super::highlight::HighlightTarget;
 pub struct Text {
     pub blocks: Vec<Block>,
     /// The items (such as members) to highlight while the text is shown, at most `MAX_HIGHLIGHTS`. The author names
-    /// them in links or in a code block tagged `look`. [`Link::Mark`] indexes into this list.
-    #[doc(alias = "highlight_targets")]
-    pub marks: Vec<HighlightTarget>,
+    /// them in links or in a code block tagged `look`. [`Link::Highlight`] indexes into this list.
+    pub highlight_targets: Vec<HighlightTarget>,
 }
 
 impl Text {
@@ -62,9 +61,8 @@ impl StyledSpan {
 /// The target of a link in lesson text.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub enum Link {
-    /// A highlight target, as an index into [`Text::marks`]. The link is rendered as a button that selects the target.
-    #[doc(alias = "Highlight")]
-    Mark(usize),
+    /// A highlight target, as an index into [`Text::highlight_targets`]. The link is rendered as a button that selects the target.
+    Highlight(usize),
     /// Another lesson, identified by its folder name. A link to a step has the one-based step number after the name, as
     /// in the app's URLs: `keys&step=2`.
     Lesson(String),

@@ -103,9 +103,9 @@ pub fn Chart(props: &ChartProps) -> Html {
     let diagram = props.diagram.as_ref();
     let scroll = ChartScrollAnimation::new(&props.viewport, props.playhead_at_render);
     let height = diagram.map_or(0.0, |diagram| diagram.height);
-    let omitted = diagram.map_or(0, |diagram| diagram.left_out);
-    let mut spots = diagram.iter().flat_map(|diagram| &diagram.spots);
-    let selected = spots.find(|spot| Some(spot.thing) == props.selected);
+    let omitted = diagram.map_or(0, |diagram| diagram.omitted);
+    let mut spots = diagram.iter().flat_map(|diagram| &diagram.hit_targets);
+    let selected = spots.find(|spot| Some(spot.target) == props.selected);
     let selected = selected.map(|spot| spot.description.clone());
     html! {
         <div class={config.class} dir="ltr" data-testid={config.test_id}>
@@ -162,7 +162,7 @@ fn view_lane_label(lane: &LaneView, focus_on_select: bool) -> Html {
         lane.y as i32,
         GUTTER_WIDTH as i32 - 6
     );
-    match lane.of {
+    match lane.address {
         Some(Address::Member(id)) => html! {
             <button type="button" class="sq-name" style={format!("{style};{}", term_style(lane.term))}
                 data-lane={lane.name.clone()} aria-pressed={lane.selected.to_string()}

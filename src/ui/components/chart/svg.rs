@@ -18,7 +18,7 @@ impl Memo for ChartSvgProps {
     fn view(&self) -> Html {
         // The playhead shades the lanes and arrows, but not the markers and labels.
         let shapes = &self.diagram.shapes;
-        let is_fixed = |shape: &&Shape| !shape.look.follows_playhead();
+        let is_fixed = |shape: &&Shape| !shape.style.follows_playhead();
         let (below, rest) = shapes.split_at(shapes.iter().take_while(is_fixed).count());
         let (playhead, above) = rest.split_at(rest.iter().take_while(|it| !is_fixed(it)).count());
         let below = html! { <>{view_axis(&self.diagram)}{view_shapes(below)}</> };
@@ -68,9 +68,9 @@ fn view_shapes(shapes: &[Shape]) -> Html {
 }
 
 fn view_shape(shape: &Shape) -> Html {
-    let class = classes!(shape.look.class(), shape.selected.then_some("selected"));
+    let class = classes!(shape.style.class(), shape.selected.then_some("selected"));
     let style = shape.term.map_or("", term_style);
-    match &shape.form {
+    match &shape.geometry {
         Geometry::Path(path) => html! { <path {class} {style} d={path.clone()} /> },
         Geometry::Rect(at, width, height) => html! {
             <rect {class} {style} x={format_coord(at.x)} y={format_coord(at.y)} width={format_coord(*width)} height={format_coord(*height)} />

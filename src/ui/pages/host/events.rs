@@ -92,7 +92,7 @@ impl ReportedState {
         if let Some(step) = &now.step_payload {
             let entered =
                 |phase| self.lesson_phase != now.lesson_phase && now.lesson_phase == Some(phase);
-            if entered(StepPhase::Done { by_learner: true }) {
+            if entered(StepPhase::Done { by_student: true }) {
                 events.push(("goal", step.clone()));
             } else if entered(StepPhase::Finished) {
                 events.push(("end", step.clone()));

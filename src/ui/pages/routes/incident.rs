@@ -78,7 +78,7 @@ fn view_incident_replay(page: &Page) -> Html {
             {status_line::view(player, &page.announcement)}
             <footer class="incident-time" aria-label={tr!("play.title")}>
                 {PlaybackBar::default().view(player)}
-                <time class="mono" data-testid="incident-clock">{scene.clock(scene.position().time)}</time>
+                <time class="mono" data-testid="incident-clock">{scene.format_time(scene.position().time)}</time>
                 {help::view_button()}
                 {timeline::view(&page.tools.timeline, player)}
             </footer>

@@ -63,13 +63,13 @@ impl LessonRoute {
         let tables = [
             UiPart::Keys,
             UiPart::Log,
-            UiPart::Futures,
+            UiPart::FailureScenarios,
             UiPart::WriteMilestones,
         ];
         let tables = tables.into_iter().filter(|part| shows(*part)).count();
         // While the student explores a failure scenario, the stage needs the space.
-        let has_scenarios =
-            state.step_mentions_ui_part(UiPart::Futures) && !state.is_exploring(&page.player);
+        let has_scenarios = state.step_mentions_ui_part(UiPart::FailureScenarios)
+            && !state.is_exploring(&page.player);
         let has_console = shows_input_panel(page, UiPart::Console);
         let needs = state.task_needs();
         let has_optional_console = has_console && needs.is_some_and(|it| !it.console);
@@ -255,7 +255,7 @@ fn view_lesson_simulation(page: &Page) -> Html {
                 }
                 {view_table_if_shown(page, UiPart::Keys, || lesson::view_key_table(state, player))}
                 {view_table_if_shown(page, UiPart::Log, || log::view(player, log::MatrixFrame::Figure { marks_durable: state.has_shown_write_certainty() }))}
-                {view_table_if_shown(page, UiPart::Futures, || view_when_loaded(page, Chunk::Workbench, chunks::workbench::view_failure_scenarios))}
+                {view_table_if_shown(page, UiPart::FailureScenarios, || view_when_loaded(page, Chunk::Workbench, chunks::workbench::view_failure_scenarios))}
                 {view_table_if_shown(page, UiPart::WriteMilestones, || view_when_loaded(page, Chunk::Workbench, chunks::workbench::view_milestones))}
                 {view_input_panel(page, UiPart::Console, view_console)}
                 {lesson::view_rewind_label(state)}

@@ -64,7 +64,7 @@ fn lesson_plays_the_same_without_other_chunks() {
         page.send(lesson::Message::Answer(1));
         page.play_to_phase(StepPhase::Stopped);
         page.send(Time::TogglePlay);
-        page.play_to_phase(StepPhase::Doing);
+        page.play_to_phase(StepPhase::Solving);
         page.send(Navigation::Select(CommandTarget::Member(NodeId(1)), false));
         page.send(PlayerMessage::ToggleFault(Command::Crash, NodeId(1)));
         page.send(Navigation::ChooseSides);

@@ -17,7 +17,7 @@ const SIDES: &str = "[data-testid=sides]";
 fn task_page(name: &str, step: usize) -> Page {
     let mut page = lesson_page(name);
     page.send(lesson::Message::GoToStep(step - 1));
-    assert_eq!(page.phase(), Some(StepPhase::Doing));
+    assert_eq!(page.phase(), Some(StepPhase::Solving));
     page
 }
 
@@ -34,7 +34,7 @@ fn partition_button_leaves_the_sides_of_a_puzzle_to_the_student() {
         assert_eq!(page.text("[data-testid=moves]"), "Your moves: 0");
         page.send(cards::Message::PartitionOrHeal);
         assert!(!page.dom().has(".detail-card"));
-        page.play_to_phase(StepPhase::Done { by_learner: true });
+        page.play_to_phase(StepPhase::Done { by_student: true });
         assert_contains(&page.text("[data-testid=moves]"), "Your moves: 1.");
     }
 }
@@ -140,7 +140,7 @@ fn more_opens_the_inspector_and_keeps_the_task() {
     assert!(page.dom().has(".inspector [data-member='2']") && !page.dom().has(".detail-card"));
     assert_eq!(
         (page.layout.sidebar_tab, page.phase()),
-        (ViewId::Lesson, Some(StepPhase::Doing))
+        (ViewId::Lesson, Some(StepPhase::Solving))
     );
 }
 

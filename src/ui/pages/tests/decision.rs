@@ -21,7 +21,7 @@ impl Page {
     fn decide(&mut self, is_correct: bool) {
         let question = self.tools.lesson.guide().unwrap().question().unwrap();
         let mut choices = question.choices.iter();
-        let index = choices.position(|choice| choice.is_right == is_correct);
+        let index = choices.position(|choice| choice.is_correct == is_correct);
         self.send(lesson::Message::Answer(index.unwrap()));
         self.play_to_phase(StepPhase::Stopped);
     }

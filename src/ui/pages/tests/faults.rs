@@ -78,7 +78,7 @@ fn member_name_matches_member_list_everywhere() {
     page.send(PlayerMessage::RunCommand(Command::Crash, ViewId::Stage));
     let recent = page.player.frame().recent_events.iter();
     let text: String = recent
-        .map(|event| page.player.frame().names.plain_text(&event.sentence))
+        .map(|event| page.player.frame().names.plain_text(&event.description))
         .collect();
     assert_contains(&text, "newcomer crash");
     assert!(!text.contains("infra4"), "{text}");
@@ -117,9 +117,9 @@ fn scheduled_fault_starts_on_time_and_ends_after_its_duration() {
             .machine
             .paused
     };
-    assert!(!paused(&page) && page.player.frame().faults[0].planned);
+    assert!(!paused(&page) && page.player.frame().faults[0].scheduled);
     page.advance(200_000);
-    assert!(paused(&page) && !page.player.frame().faults[0].planned);
+    assert!(paused(&page) && !page.player.frame().faults[0].scheduled);
     page.advance(500_000);
     assert!(!paused(&page) && page.player.frame().faults.is_empty());
 }
@@ -176,11 +176,11 @@ fn a_link_is_cut_one_way_and_mended() {
         world.connected(NodeId(from), NodeId(to))
     };
     page.send(select(link_target(1, 2)));
-    page.send(PlayerMessage::SetLinkDirection(Direction::Back));
+    page.send(PlayerMessage::SetLinkDirection(Direction::Reverse));
     page.send(inspector_command(Command::Cut));
     assert!(is_connected(&page, 1, 2) && !is_connected(&page, 2, 1));
     assert_eq!(page.player.frame().faulty_links.len(), 1);
-    page.send(inspector_command(Command::Mend));
+    page.send(inspector_command(Command::RestoreLink));
     assert!(page.player.frame().faulty_links.is_empty());
 }
 
@@ -229,7 +229,7 @@ fn a_member_with_a_damaged_or_empty_disk_refuses_to_start() {
     let is_crashed = |page: &Page| page.dom().member_roles()[leader as usize - 1] == "crashed";
     page.send(select(CommandTarget::Member(id)));
     page.send(Navigation::OpenView(ViewId::Selected));
-    for command in [Command::Damage, Command::Crash, Command::Restart] {
+    for command in [Command::Corrupt, Command::Crash, Command::Restart] {
         page.send(inspector_command(command));
     }
     assert!(is_crashed(&page));

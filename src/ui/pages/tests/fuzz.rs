@@ -67,13 +67,13 @@ const SAFE_COMMANDS: [Command; 34] = [
     Command::Stall,
     Command::ResumeDisk,
     Command::SlowDisk,
-    Command::Tear,
+    Command::TornWrite,
     Command::ClockRate,
     Command::ClockJump,
     Command::Cut,
-    Command::Mend,
+    Command::RestoreLink,
     Command::SlowLink,
-    Command::UsualSpeed,
+    Command::ResetLatency,
     Command::Hold,
     Command::Release,
     Command::Delay,
@@ -89,7 +89,7 @@ const SAFE_COMMANDS: [Command; 34] = [
     Command::StartLoad,
     Command::StopLoad,
 ];
-const DIRECTIONS: [Direction; 3] = [Direction::Both, Direction::There, Direction::Back];
+const DIRECTIONS: [Direction; 3] = [Direction::Both, Direction::Forward, Direction::Reverse];
 
 /// A deterministic generator of random UI messages. The field is the state of a linear congruential generator.
 struct Fuzzer(u64);

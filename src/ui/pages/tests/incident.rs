@@ -47,7 +47,7 @@ fn playhead(page: &Page) -> SimTime {
 fn incident_opens_at_the_worst_moment_and_leaves_the_run_untouched() {
     let mut page = page_with_incident();
     let position = page.position();
-    let clock = page.player.scene().clock(playhead(&page));
+    let clock = page.player.scene().format_time(playhead(&page));
     assert!(clock.ends_with("20:13:20.502"), "{clock}");
     assert_eq!(page.player.frame().members.len(), 3);
     assert_eq!(page.tools.timeline.timeline.lanes.len(), 3);
@@ -88,7 +88,7 @@ fn an_incident_plays_to_its_end_and_is_dragged_stepped_and_zoomed() {
     page.send(Time::Gesture(Gesture::PointerCancel(1)));
     page.send(Time::ZoomBySteps(8));
     let window = page.tools.timeline.timeline.window;
-    assert!(window.span_us < page.player.scene().whole().span_us);
+    assert!(window.span_us < page.player.scene().full_window().span_us);
     page.send(Time::Step(StepFilter::Message, true));
     assert!(playhead(&page) > dragged && !page.player.playback.is_playing);
     page.send(Time::Faster);
@@ -102,7 +102,11 @@ fn sequence_diagram_shows_the_finding_and_seeks_on_click() {
     page.send(Gesture::Resize(1_000.0, 400.0));
     page.send(Time::SeekToEnd);
     let diagram = page.tools.sequence.diagram.clone().unwrap();
-    let spot = diagram.spots.first().expect("votes are visible").clone();
+    let spot = diagram
+        .hit_targets
+        .first()
+        .expect("votes are visible")
+        .clone();
     page.send(Gesture::PointerDown(1, spot.from));
     page.send(Gesture::PointerUp(1, spot.from));
     let sent = page
@@ -223,7 +227,7 @@ fn sequence_diagram_shows_the_finding_after_logs_are_added() {
     page.send(Gesture::Resize(1_000.0, 400.0));
     load_logs(&mut page, &["infra2", "infra3"]);
     let shown = page.tools.sequence.viewport.time_window;
-    assert_eq!(Some(shown), page.player.scene().first_view());
+    assert_eq!(Some(shown), page.player.scene().initial_window());
     page.send(incident::Message::RenameMember(0, "blue".to_owned()));
     let diagram = page.tools.sequence.diagram.as_ref().unwrap();
     assert_eq!(diagram.lanes[0].name, "blue");

@@ -205,7 +205,7 @@ fn controller_status_messages_stay_long_enough_to_read() {
     page.send(lesson::Message::GoToStep(4));
     page.send(PlayerMessage::ToggleFault(Command::Restart, NodeId(2)));
     let mut statuses: Vec<String> = Vec::new();
-    while page.phase() != Some(StepPhase::Done { by_learner: true }) {
+    while page.phase() != Some(StepPhase::Done { by_student: true }) {
         page.frame_after(100_000);
         statuses.push(page.player.status_line_text());
         assert!(statuses.len() < 300, "the task takes over 30 s");
@@ -228,5 +228,5 @@ fn crashing_the_worker_first_leaves_time_for_the_next_moves() {
         (0..35).for_each(|_| page.frame_after(100_000));
         page.send(PlayerMessage::RunCommand(Command::Crash, ViewId::Stage));
     }
-    page.play_to_phase(StepPhase::Done { by_learner: true });
+    page.play_to_phase(StepPhase::Done { by_student: true });
 }

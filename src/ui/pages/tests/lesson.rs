@@ -110,7 +110,7 @@ fn a_lesson_plays_answers_and_stops_by_itself() {
     let slow = page.player.playback.speed;
     assert!(slow.index() < fast.index(), "key moments play slower");
     page.send(Time::TogglePlay);
-    page.play_to_phase(StepPhase::Doing);
+    page.play_to_phase(StepPhase::Solving);
     assert!(page.tools.lesson.shows_ui_part(UiPart::Write));
 }
 
@@ -181,7 +181,7 @@ fn stuck_student_gets_hints_and_the_solution() {
     page.refresh_if_due();
     // The solution starts by highlighting the control that it uses.
     assert!(page.player.highlights().has_ui_part(UiPart::Write));
-    page.play_to_phase(StepPhase::Done { by_learner: false });
+    page.play_to_phase(StepPhase::Done { by_student: false });
     page.send(lesson::Message::Next);
     assert_eq!(page.phase(), Some(StepPhase::Finished));
     let progress = page.stored_progress();
@@ -300,7 +300,7 @@ fn step_after_a_task_notes_the_return_to_the_scripted_run() {
     let mut page = lesson_page("pods");
     page.send(lesson::Message::GoToStep(4));
     page.send(PlayerMessage::ToggleFault(Command::Restart, NodeId(3)));
-    page.play_to_phase(StepPhase::Done { by_learner: true });
+    page.play_to_phase(StepPhase::Done { by_student: true });
     page.send(lesson::Message::Next);
     assert_contains(&page.text(".rewind-notice"), "the lesson's own run");
 }
@@ -374,7 +374,7 @@ fn two_writes_are_concurrent_however_slow_the_student_is() {
     }
     assert_eq!(page.player.session.now(), before);
     page.send_request(ClientCommand::Write, "shape", "square", 2);
-    page.play_to_phase(StepPhase::Done { by_learner: true });
+    page.play_to_phase(StepPhase::Done { by_student: true });
     let value = |page: &Page| {
         let leader = page.player.session.world().leader().unwrap();
         let server = leader.server().unwrap();
@@ -443,7 +443,7 @@ fn lesson_resumes_after_a_reload() {
     previous.send(Client::Send(A, ClientCommand::Write));
     previous.advance(300_000);
     let page = reloaded_lesson(&previous, "leader-crashes");
-    assert_eq!(page.phase(), Some(StepPhase::Doing));
+    assert_eq!(page.phase(), Some(StepPhase::Solving));
     assert_eq!(page.position(), previous.position());
     let operations = |page: &Page| page.player.session.operations().iter().count();
     assert_eq!(operations(&page), operations(&previous));
@@ -498,16 +498,16 @@ fn every_lesson_plays_to_its_end_without_long_animations() {
                     }
                     page.play_to_phase(StepPhase::Stopped);
                 }
-                StepPhase::Doing => {
+                StepPhase::Solving => {
                     page.send(lesson::Message::ShowSolution);
                     time_playback(&mut page);
-                    if page.phase() == Some(StepPhase::Showing) {
+                    if page.phase() == Some(StepPhase::Demonstrating) {
                         let has_kubernetes = page.player.kubernetes().is_some();
                         watch(&mut page, if has_kubernetes { 21.0 } else { 15.0 });
                     }
-                    page.play_to_phase(StepPhase::Done { by_learner: false });
+                    page.play_to_phase(StepPhase::Done { by_student: false });
                 }
-                StepPhase::GoingOn | StepPhase::Playing => watch(&mut page, 13.0),
+                StepPhase::Continuing | StepPhase::Playing => watch(&mut page, 13.0),
                 _ => page.send(lesson::Message::Next),
             }
         }
@@ -520,7 +520,7 @@ fn playback_holds_while_the_transition_text_is_read() {
     page.send(lesson::Message::Answer(1));
     page.play_to_phase(StepPhase::Stopped);
     page.send(lesson::Message::Next);
-    assert_eq!(page.phase(), Some(StepPhase::GoingOn));
+    assert_eq!(page.phase(), Some(StepPhase::Continuing));
     let before = page.player.session.now();
     (0..10).for_each(|_| page.frame_after(100_000));
     assert_eq!(page.player.session.now(), before);

@@ -16,13 +16,13 @@ fn forward_button_reads_watch_exactly_when_it_plays_a_script() {
             if let Some(question) = page.tools.lesson.guide().unwrap().question()
                 && page.phase() == Some(StepPhase::Asking)
             {
-                let right = question.choices.iter().position(|it| it.is_right);
+                let right = question.choices.iter().position(|it| it.is_correct);
                 page.send(Lesson::Answer(right.unwrap()));
                 page.send(Lesson::SkipPlayback);
             }
             let (label, is_task) = (
                 page.text("#lesson-next"),
-                page.phase() == Some(StepPhase::Doing),
+                page.phase() == Some(StepPhase::Solving),
             );
             page.send(Lesson::Next);
             if page.phase().unwrap().is_playing() {

@@ -49,7 +49,7 @@ fn page_with_solved_partition() -> Page {
     page.advance(1_500_000);
     page.send(Client::SetEndpoint(A, NodeId(2)));
     page.send(Navigation::Press(Control::Send(A, ClientCommand::Write)));
-    page.play_to_phase(StepPhase::Done { by_learner: true });
+    page.play_to_phase(StepPhase::Done { by_student: true });
     page.advance(200_000);
     assert_eq!(page.members_with_name(), [2, 3, 4]);
     page
@@ -192,13 +192,13 @@ fn show_me_rewinds_the_attempt_and_then_narrates_the_solution() {
     let mut page = untouched_page("split-network", 3);
     page.crash(2);
     page.send(Lesson::ShowSolution);
-    page.play_to_phase(StepPhase::Showing);
+    page.play_to_phase(StepPhase::Demonstrating);
     assert!(page.tools.lesson.is_rewinding());
     page.play_rewind();
     page.frame_after(100_000);
     assert!(page.dom().has(NOTICE), "there is time to read it");
     (0..32).for_each(|_| page.frame_after(100_000));
-    assert_eq!(page.phase(), Some(StepPhase::Showing));
+    assert_eq!(page.phase(), Some(StepPhase::Demonstrating));
     assert!(page.dom().has(".sentence") && !page.dom().has(NOTICE));
 }
 
@@ -206,7 +206,7 @@ fn show_me_rewinds_the_attempt_and_then_narrates_the_solution() {
 fn run_that_looks_the_same_is_left_without_a_notice() {
     let mut page = lesson_page("backup-and-restore");
     page.run_command("P=/etc/kubernetes/pki/etcd; etcdctl snapshot save backup.db --cacert $P/ca.crt --cert $P/server.crt --key $P/server.key");
-    page.play_to_phase(StepPhase::Done { by_learner: true });
+    page.play_to_phase(StepPhase::Done { by_student: true });
     page.send(Lesson::Next);
     assert!(!page.dom().has(NOTICE));
 }
@@ -217,7 +217,7 @@ fn recovery_that_follows_the_text_is_left_without_a_notice() {
     page.crash(1);
     page.frame_after(100_000);
     page.run_command("etcd --name infra1 --data-dir infra1.etcd --force-new-cluster");
-    page.play_to_phase(StepPhase::Done { by_learner: true });
+    page.play_to_phase(StepPhase::Done { by_student: true });
     page.advance(300_000);
     page.send(Lesson::Next);
     assert!(!page.dom().has(NOTICE));

@@ -217,11 +217,17 @@ fn new_cluster_offers_the_preset_without_warnings_and_can_leave_it() {
         quorum_raft::rules::Rule::CommitOwnTerm,
     ));
     page.send(settings::Message::Start);
-    assert_eq!(page.player.frame().vitals.modified, ["commit-own-term"]);
+    assert_eq!(
+        page.player.frame().vitals.disabled_rules,
+        ["commit-own-term"]
+    );
 
     page.send(toggle(ViewId::Settings));
     page.send(settings::Message::SetPreset(Default::default()));
     page.send(settings::Message::Start);
-    assert_eq!(page.player.frame().vitals.modified, ["commit-own-term"]);
+    assert_eq!(
+        page.player.frame().vitals.disabled_rules,
+        ["commit-own-term"]
+    );
     assert_eq!(page.dom().texts(".rowname b")[0], "infra1");
 }

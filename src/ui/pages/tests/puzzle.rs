@@ -21,7 +21,7 @@ fn puzzle_counts_moves_and_undo_decrements_the_count() {
     assert_eq!(page.text(MOVES), "Your moves: 0");
     page.send(PlayerMessage::ToggleFault(Command::Isolate, leader));
     page.player.playback.is_playing = true;
-    page.play_to_phase(StepPhase::Done { by_learner: true });
+    page.play_to_phase(StepPhase::Done { by_student: true });
     let moves = page.text(MOVES);
     assert_eq!(moves, "Your moves: 1. You found the shortest solution.");
     assert!(page.text(".seen").contains("different terms"));
@@ -48,7 +48,7 @@ fn a_puzzle_can_always_be_started_again() {
     assert!(!page.dom().has(".exploring"), "there is no second notice");
     page.send(lesson::Message::RestartPuzzle);
     page.send(lesson::Message::ShowSolution);
-    page.play_to_phase(StepPhase::Done { by_learner: false });
+    page.play_to_phase(StepPhase::Done { by_student: false });
     assert!(can_restart(&page));
 }
 
@@ -60,7 +60,7 @@ fn solved_puzzle_holds_the_goal_state_until_play() {
     page.frame_after(1_000_000);
     assert_eq!(page.player.session.now(), before, "time waits for a move");
     page.send(PlayerMessage::ToggleFault(Command::Isolate, leader));
-    page.play_to_phase(StepPhase::Done { by_learner: true });
+    page.play_to_phase(StepPhase::Done { by_student: true });
     for _ in 0..100 {
         page.frame_after(100_000);
     }

@@ -16,7 +16,7 @@ impl Page {
     pub(super) fn choose(&mut self, is_right: bool) {
         let question = self.tools.lesson.guide().unwrap().question().unwrap();
         let mut choices = question.choices.iter();
-        let index = choices.position(|it| it.is_right == is_right).unwrap();
+        let index = choices.position(|it| it.is_correct == is_right).unwrap();
         self.send(Lesson::Answer(index));
     }
 

@@ -340,7 +340,7 @@ fn a_link_that_is_cut_one_way_is_drawn_one_way() {
     let mut page = new_page(3);
     let [from, to] = [2, 3].map(|id| quorum_cluster::Address::Member(NodeId(id)));
     page.send(Navigation::Select(CommandTarget::Link(from, to), false));
-    page.send(PlayerMessage::SetLinkDirection(Direction::There));
+    page.send(PlayerMessage::SetLinkDirection(Direction::Forward));
     page.send(PlayerMessage::RunCommand(Command::Cut, ViewId::Selected));
     let dom = page.dom();
     assert_eq!(dom.count("[data-link=infra2-infra3] .cross"), 1);
@@ -366,7 +366,7 @@ fn link_cut_both_ways_is_one_line_unless_its_directions_differ() {
     let labels = dom.attributes(".trouble", "aria-label");
     assert_eq!(labels, ["infra2 ↔ infra3: cut"]);
     assert!(dom.has(".trouble .cross") && !dom.has(".arrowhead"));
-    page.send(PlayerMessage::SetLinkDirection(Direction::Back));
+    page.send(PlayerMessage::SetLinkDirection(Direction::Reverse));
     page.send(PlayerMessage::RunCommand(Command::Hold, ViewId::Selected));
     assert_eq!(page.dom().count(".trouble .arrowhead"), 2);
 }

@@ -14,7 +14,7 @@ const CHECK: usize = 6;
 
 const NAME: &str = "backup-and-restore";
 const MANIFEST: &str = "/etc/kubernetes/manifests/etcd.yaml";
-const SOLVED: StepPhase = StepPhase::Done { by_learner: true };
+const SOLVED: StepPhase = StepPhase::Done { by_student: true };
 
 fn page_at(step: usize) -> Page {
     let mut page = lesson_page(NAME);
@@ -93,7 +93,7 @@ fn commands_in_the_text_solve_every_task_and_count_as_homework() {
     let mut page = lesson_page(NAME);
     let mut solved = Vec::new();
     while let Some(phase) = page.phase().filter(|phase| *phase != StepPhase::Finished) {
-        if phase == StepPhase::Doing {
+        if phase == StepPhase::Solving {
             page.follow_the_text();
             page.assert_phase(SOLVED);
             let guide = page.tools.lesson.guide().unwrap();
@@ -155,7 +155,7 @@ fn snapshot_without_certificates_does_not_count_and_can_be_interrupted() {
     assert!(page.tools.console.is_busy(), "{}", page.console_text());
     page.send(console::Message::Interrupt);
     page.finish_command();
-    page.assert_phase(StepPhase::Doing);
+    page.assert_phase(StepPhase::Solving);
     page.follow_the_text();
     page.assert_phase(SOLVED);
 }
@@ -169,7 +169,7 @@ fn failed_restores_print_the_errors_that_the_hints_explain() {
     ] {
         page.run_and_settle(&page.step_command().replace(from, to));
         assert_contains(&page.console_text(), error);
-        page.assert_phase(StepPhase::Doing);
+        page.assert_phase(StepPhase::Solving);
     }
     page.follow_the_text();
     page.assert_phase(SOLVED);
@@ -185,7 +185,7 @@ fn wrong_path_starts_an_empty_etcd_and_the_last_hint_repairs_it() {
         page.edit_manifest(from, to);
         let leader = page.player.session.world().leader().unwrap();
         assert_eq!(leader.server().unwrap().store().iter().count(), 0, "{to}");
-        page.assert_phase(StepPhase::Doing);
+        page.assert_phase(StepPhase::Solving);
         page.run_and_settle(&page.last_hint_command());
         page.assert_phase(SOLVED);
     }
@@ -196,7 +196,7 @@ fn invalid_manifest_stops_etcd_until_it_is_fixed() {
     let mut page = page_at(SWITCH);
     page.edit_manifest("  path: /var/lib/etcd", "path /var/lib/restored");
     assert!(page.player.session.world().leader().is_none());
-    page.assert_phase(StepPhase::Doing);
+    page.assert_phase(StepPhase::Solving);
     page.edit_manifest("path /var", "  path: /var");
     page.assert_phase(SOLVED);
 }
@@ -206,7 +206,7 @@ fn manifest_can_be_edited_while_it_is_moved_away() {
     let mut page = page_at(SWITCH);
     page.run_and_settle(&format!("mv {MANIFEST} /tmp"));
     page.run_and_settle(&page.last_hint_command().replace(MANIFEST, "/tmp/etcd.yaml"));
-    page.assert_phase(StepPhase::Doing);
+    page.assert_phase(StepPhase::Solving);
     page.run_and_settle(&format!("mv /tmp/etcd.yaml {MANIFEST}"));
     page.assert_phase(SOLVED);
 }
@@ -215,7 +215,7 @@ fn manifest_can_be_edited_while_it_is_moved_away() {
 fn correct_edit_of_the_manifest_reveals_no_hint() {
     let mut page = page_at(SWITCH);
     page.run_command(&page.last_hint_command());
-    while page.phase() == Some(StepPhase::Doing) {
+    while page.phase() == Some(StepPhase::Solving) {
         page.send(console::Message::SetInput(String::new()));
         assert!(!page.dom().has("[data-testid=hint]"));
         page.frame_after(500_000);
@@ -230,7 +230,7 @@ fn writing_the_key_again_does_not_count_as_a_restore() {
     let mut page = page_at(SWITCH);
     page.run_and_settle(&put);
     assert_contains(&page.console_text(), "OK");
-    page.assert_phase(StepPhase::Doing);
+    page.assert_phase(StepPhase::Solving);
 }
 
 #[test]

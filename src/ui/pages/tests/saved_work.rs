@@ -120,7 +120,7 @@ fn clearing_removes_the_run_and_no_other_tab_brings_anything_back() {
     let local = first.local.clone();
     let open = || Box::new(Tab::with_storage(&lesson_url(""), local.clone()));
     let (mut notified, mut stale, mut away) = (open(), open(), open());
-    assert_eq!(notified.phase(), Some(StepPhase::Doing));
+    assert_eq!(notified.phase(), Some(StepPhase::Solving));
     away.follow_link("?proofs");
     first.form(FormMessage::ClearOrRestore);
     assert!(first.dom().has_text("dialog", "Restore my work"));
@@ -241,7 +241,7 @@ fn puzzle_is_ticked_only_once_it_is_solved() {
     {
         tab.player.session.act(recorded.action).unwrap();
     }
-    tab.play_to_phase(StepPhase::Done { by_learner: true });
+    tab.play_to_phase(StepPhase::Done { by_student: true });
     tab.send(Lesson::Next);
     assert_eq!(tab.stored_progress(), "stop-four:done");
     assert!(!tab.dom().has_text(".lesson-hint", "not solved yet"));
@@ -259,11 +259,11 @@ fn reload_after_show_me_gives_no_credit() {
     let mut tab = Tab::open(&lesson_url(""));
     tab.next_until(1);
     tab.send(Lesson::ShowSolution);
-    tab.play_to_phase(StepPhase::Done { by_learner: false });
+    tab.play_to_phase(StepPhase::Done { by_student: false });
     tab.save_run();
     tab.reload();
     tab.frame_after(20_000);
-    assert_eq!(tab.phase(), Some(StepPhase::Doing));
+    assert_eq!(tab.phase(), Some(StepPhase::Solving));
 }
 
 #[test]
@@ -468,7 +468,7 @@ fn storage_of_30e06466_gives_the_same_ticks_homework_drafts_and_runs() {
     tab.frame_after(20_000);
     assert_eq!(
         (tab.screen(), tab.phase()),
-        (1, Some(StepPhase::Done { by_learner: true }))
+        (1, Some(StepPhase::Done { by_student: true }))
     );
     importer.follow_link(&released("lesson-link-30e06466.txt"));
     for tab in [&mut tab, &mut importer] {

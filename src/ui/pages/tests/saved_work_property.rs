@@ -106,9 +106,9 @@ impl Browser {
                     .or_insert((time, number.is_multiple_of(2)));
                 tab.choose(number.is_multiple_of(2));
             }
-            (7..15, StepPhase::Doing) => {
+            (7..15, StepPhase::Solving) => {
                 tab.solve();
-                model.is_solved |= tab.phase() == Some(StepPhase::Done { by_learner: true });
+                model.is_solved |= tab.phase() == Some(StepPhase::Done { by_student: true });
             }
             _ => {
                 let screen = tab.screen();

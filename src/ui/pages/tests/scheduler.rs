@@ -144,7 +144,7 @@ fn outage_duration_keeps_counting_while_the_run_is_idle() {
         page.frame_after(50_000);
     }
     let lasted = page.player.session.now().since(crashed);
-    let WriteAvailability::NoneFor(shown) = page.player.side_panel_frame().vitals.writes else {
+    let WriteAvailability::Unavailable(shown) = page.player.side_panel_frame().vitals.writes else {
         panic!("all members are down");
     };
     assert!(lasted >= 2_000_000, "{lasted}");

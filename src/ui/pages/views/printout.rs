@@ -62,7 +62,7 @@ fn lesson_printout(page: &Page) -> Option<Html> {
         <>
             {view_header(&lesson.title, url.as_deref())}
             {for steps.iter().map(view_step)}
-            <section class="learned"><h2>{tr!("lesson.known")}</h2><p>{lesson::view_with_code(&lesson.learn)}</p></section>
+            <section class="learned"><h2>{tr!("lesson.known")}</h2><p>{lesson::view_with_code(&lesson.objective)}</p></section>
             {lesson::view_printed_terms(state)}
         </>
     })

@@ -53,7 +53,7 @@ pub(super) fn list_page(content: &SiteContent) -> PageDraft {
 
 fn view_list_item(question: &FaqQuestion) -> Html {
     let document = &question.document;
-    let (answer, _) = split_first_sentence(&document.lesson().learn);
+    let (answer, _) = split_first_sentence(&document.lesson().objective);
     html! {
         <li>
             <a href={format!("{}/{}", document.name, page_url_suffix(language()))}>

@@ -22,7 +22,7 @@ pub(super) async fn question_page(
     let document = &question.document;
     let lesson = document.lesson();
     let (played, instructions) = lesson.steps.split_at(question.scenes.len());
-    let (answer, details) = split_first_sentence(&lesson.learn);
+    let (answer, details) = split_first_sentence(&lesson.objective);
     // The Kubernetes demo can only be animated by the app.
     let (kind, figure) = if question.config.shop {
         ("still-question", static_figure(question, played))
@@ -53,7 +53,7 @@ pub(super) async fn question_page(
         kind,
         folder: document.source_path.clone(),
         title: document.title(),
-        description: lesson.learn.clone(),
+        description: lesson.objective.clone(),
         preview_image: draw_initial_state(question),
         main_html: main,
     }

@@ -21,8 +21,8 @@ enum Fault {
 
 const FAULTS: [(Fault, Key); 5] = [
     (Fault::Cut(Direction::Both), key!("cut.both")),
-    (Fault::Cut(Direction::There), key!("cut.from")),
-    (Fault::Cut(Direction::Back), key!("cut.to")),
+    (Fault::Cut(Direction::Forward), key!("cut.from")),
+    (Fault::Cut(Direction::Reverse), key!("cut.to")),
     (Fault::Slow, key!("command.slow")),
     (Fault::Lossy, key!("cut.lossy")),
 ];
@@ -65,7 +65,7 @@ impl PartitionDraft {
             player.error = Some((ViewId::Stage, tr!("cut.one-side").to_owned()));
             return false;
         }
-        let default = |parameter: Parameter| parameter.knob().usual.unsigned_abs();
+        let default = |parameter: Parameter| parameter.spec().default.unsigned_abs();
         let network = player.session.options().network;
         let links = |direction| Links::List(self.sides.links_to_cut(direction));
         let slow = LinkFault::Delay(

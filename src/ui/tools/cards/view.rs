@@ -94,7 +94,7 @@ fn view_actions(actions: &[CardAction], player: &Player) -> Html {
                 Crash | Restart | Isolate | Rejoin | TimeOut | Drop
             );
         is_action_bar_command(it)
-            && it.refused.is_none()
+            && it.disabled_reason.is_none()
             && !is_own
             && player.policy.has_inspector_commands
     });

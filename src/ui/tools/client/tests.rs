@@ -54,7 +54,10 @@ fn skip_to_response_without_quorum_ends_in_unknown_outcome() {
     write.update(Message::SkipToResponse(id), &mut player);
     player.sync_side_panels();
     write.refresh(&player);
-    assert!(matches!(outcomes(&write)[..], [OutcomeView::Unknown(_)]));
+    assert!(matches!(
+        outcomes(&write)[..],
+        [OutcomeView::Indeterminate(_)]
+    ));
 }
 
 #[test]

@@ -34,7 +34,7 @@ impl State {
             };
             let signal = running.kill_signal.filter(|_| was_interrupted(code));
             let by_signal = signal.and_then(JobSignal::exit_code);
-            let state = JobState::Ended(by_signal.unwrap_or(code));
+            let state = JobState::Exited(by_signal.unwrap_or(code));
             let line = running.format_job_status(latest, state);
             self.screen
                 .print_line(running.last_event_step, OutputStyle::Info, &line);
@@ -78,9 +78,11 @@ impl State {
                 }
                 return;
             }
-            JobCommand::Front(0) | JobCommand::Back(0) | JobCommand::Signal(0, _) => latest,
-            JobCommand::Front(number)
-            | JobCommand::Back(number)
+            JobCommand::Foreground(0) | JobCommand::Background(0) | JobCommand::Signal(0, _) => {
+                latest
+            }
+            JobCommand::Foreground(number)
+            | JobCommand::Background(number)
             | JobCommand::Signal(number, _) => Some(number),
         };
         let mut jobs = self.background.iter();
@@ -101,14 +103,14 @@ impl State {
             signal.is_some_and(|signal| player.session.act(running.signal_action(signal)).is_ok());
         running.last_event_step = player.session.steps();
         match job {
-            JobCommand::Front(_) => {
+            JobCommand::Foreground(_) => {
                 self.screen
                     .print_line(step, OutputStyle::Info, running.first_line());
                 running.job_number = None;
             }
             JobCommand::Signal(
                 _,
-                signal @ (JobSignal::End | JobSignal::Interrupt | JobSignal::HangUp),
+                signal @ (JobSignal::Terminate | JobSignal::Interrupt | JobSignal::HangUp),
             ) => {
                 running.kill_signal = Some(signal);
                 let reaction = running.process.interrupt();

@@ -250,9 +250,9 @@ impl State {
                 self.unprinted_exit_status = Some((step, code));
             }
             LineResult::Clear => self.screen.clear(),
-            LineResult::More => {}
+            LineResult::Incomplete => {}
             LineResult::Job(job) => self.run_job_builtin(job, player),
-            LineResult::Begun(mut process, reaction) => {
+            LineResult::Started(mut process, reaction) => {
                 // Read the clients from the session, because the displayed frame may predate the last command.
                 let any = || choose_client(&client_views(&player.session), player.endpoint());
                 let required = reaction.start.first().and_then(required_client_for);
@@ -298,10 +298,10 @@ impl State {
         self.shell.env.sync_with(player.session.world());
         let found = self.shell.complete(&self.input, &keys);
         let common = found.common_prefix().to_owned();
-        if common.len() > self.input.len() - found.from {
-            self.input.replace_range(found.from.., &common);
+        if common.len() > self.input.len() - found.start {
+            self.input.replace_range(found.start.., &common);
         }
-        match &found.words[..] {
+        match &found.candidates[..] {
             [_] => self.input.push(' '),
             [] => {}
             words => self.print_info(&words.join("  "), player),

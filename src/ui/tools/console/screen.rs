@@ -85,8 +85,8 @@ impl Screen {
     }
 
     pub fn print_output(&mut self, step: u64, output: &Output) {
-        for (stream, text) in &output.texts {
-            if *stream == Stream::Out {
+        for (stream, text) in &output.chunks {
+            if *stream == Stream::Stdout {
                 self.print(step, OutputStyle::Stdout, text);
                 continue;
             }

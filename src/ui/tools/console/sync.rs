@@ -70,7 +70,7 @@ impl State {
         }
         self.screen.print_output(step, &reaction.output);
         let now = player.session.now();
-        let wake_time = reaction.sleeps.map(|us| now.after(us));
+        let wake_time = reaction.sleep_us.map(|us| now.after(us));
         running.sleep_until = wake_time.or(running.sleep_until);
         let next = player.session.world().next_process_id();
         let mut programs = take(&mut running.client_process_ids);

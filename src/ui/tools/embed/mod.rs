@@ -272,13 +272,13 @@ impl State {
 
     fn with_size(
         &self,
-        subject: EmbedContent,
+        content: EmbedContent,
         title: String,
         parameters: Vec<(&'static str, String)>,
     ) -> EmbedOptions {
         let height = self.height.trim().parse();
         EmbedOptions {
-            subject,
+            content,
             title,
             parameters,
             width: self.width.trim().parse().unwrap_or(0),

@@ -118,7 +118,7 @@ impl State {
 
     fn view_snippet(&self, embedding: &EmbedOptions, home: &str) -> Html {
         let formats = [
-            (EmbedFormat::Frame, "HTML"),
+            (EmbedFormat::Iframe, "HTML"),
             (EmbedFormat::Element, "<quorum-cluster>"),
         ];
         let formats = formats.into_iter().map(|(format, name)| {

@@ -74,7 +74,7 @@ fn open_lesson_is_embedded_unless_run_is_chosen() {
     };
     let mut state = open_dialog(Some(lesson));
     let from = |step| EmbedContent::Lesson("keys".to_owned(), step);
-    let content = |state: &State| state.build_embedding().unwrap().subject;
+    let content = |state: &State| state.build_embedding().unwrap().content;
     assert_eq!(content(&state), from(1), "the author's step is ignored");
     send(&mut state, Message::SetStartStep("2".to_owned()));
     assert_eq!(content(&state), from(2));

@@ -141,7 +141,7 @@ impl StillImage {
                     .map(|(drawing, (time, caption))| StoryboardPanel {
                         drawing: drawing.clone(),
                         time: time.to_string(),
-                        sentence: caption.clone(),
+                        caption: caption.clone(),
                     });
                 storyboard_svg(&panels.collect::<Vec<_>>())?
             }

@@ -363,10 +363,10 @@ impl State {
 
 fn read_error_text(error: &ReadError) -> String {
     match error {
-        ReadError::TooMuch => {
+        ReadError::LimitExceeded => {
             let most = MAX_TOTAL_BYTES >> 20;
             tr!("incident.too-much", most = most, files = MAX_FILES)
         }
-        ReadError::Damaged(name) => tr!("incident.damaged", file = name),
+        ReadError::Corrupt(name) => tr!("incident.damaged", file = name),
     }
 }

@@ -40,7 +40,7 @@ fn add_logs(state: &mut State, files: &[(&str, Vec<u8>)]) {
 /// Returns the headline of the first finding.
 fn first_finding(state: &State) -> String {
     let findings = quorum_incident::sentences::describe_findings(&state.view_model.incident);
-    findings[0].what.clone()
+    findings[0].headline.clone()
 }
 
 fn leader_killed() -> State {

@@ -59,22 +59,24 @@ impl Memo for IncidentProps {
     fn view(&self) -> Html {
         let incident = &self.view_model.incident;
         let summary = sentences::summarize(incident);
-        let first_stop = summary.writes.find(". ");
-        let split = first_stop.map_or(summary.writes.len(), |stop| stop + 1);
-        let (writes, rest) = summary.writes.split_at(split);
+        let first_stop = summary.availability.find(". ");
+        let split = first_stop.map_or(summary.availability.len(), |stop| stop + 1);
+        let (writes, rest) = summary.availability.split_at(split);
         let groups = sentences::group_findings(incident);
         let more = groups.len().saturating_sub(INITIALLY_SHOWN_FINDINGS);
         // The most severe finding that has advice shows it even while collapsed.
-        let advised = groups.iter().position(|group| !group.told.next.is_empty());
+        let advised = groups
+            .iter()
+            .position(|group| !group.text.advice.is_empty());
         let findings = groups.iter().enumerate();
         let mut findings = findings.map(|(n, group)| self.view_finding(group, advised == Some(n)));
         let first: Html = findings.by_ref().take(INITIALLY_SHOWN_FINDINGS).collect();
         html! {
             <section class="incident-told" aria-labelledby="incident-title" data-testid="incident">
                 <h1 id="incident-title">{tr!("incident.happened")}</h1>
-                <p class="small" data-testid="incident-seen">{summary.seen}</p>
+                <p class="small" data-testid="incident-seen">{summary.coverage}</p>
                 <p class="writes" data-testid="incident-writes"><b>{writes.to_owned()}</b>{rest.to_owned()}</p>
-                if !summary.quiet.is_empty() { <p>{summary.quiet}</p> }
+                if !summary.no_problems.is_empty() { <p>{summary.no_problems}</p> }
                 {self.view_warnings()}
                 <ol class="plain findings">{first}</ol>
                 if more > 0 {
@@ -108,8 +110,8 @@ impl IncidentProps {
         let index = group.findings[0];
         let finding = &incident.findings[index];
         let is_open = self.expanded_finding == Some(index);
-        let text = &group.told;
-        let (class, evidence) = if finding.what.is_logged() {
+        let text = &group.text;
+        let (class, evidence) = if finding.kind.is_logged() {
             ("logged", tr!("incident.logged"))
         } else {
             ("concluded", tr!("incident.concluded"))
@@ -122,11 +124,11 @@ impl IncidentProps {
             <li class={class} data-finding={index.to_string()}>
                 <button type="button" class="finding" aria-expanded={is_open.to_string()}
                     onclick={on_click(Message::ToggleFinding(index))}>
-                    <b>{text.what.clone()}</b>
-                    if !text.then.is_empty() { <span>{text.then.clone()}</span> }
+                    <b>{text.headline.clone()}</b>
+                    if !text.consequences.is_empty() { <span>{text.consequences.clone()}</span> }
                     <small>{evidence}</small>
                 </button>
-                if !text.next.is_empty() && (is_open || is_advised) { <p class="next">{view_inline_code(&text.next)}</p> }
+                if !text.advice.is_empty() && (is_open || is_advised) { <p class="next">{view_inline_code(&text.advice)}</p> }
                 if is_open {
                     <div class="why">
                         {self.view_occurrences(group)}
@@ -216,7 +218,7 @@ impl IncidentProps {
         let text = match summarize_line(raw) {
             Some(gist) => html! {
                 <details class="gist">
-                    <summary><code><time>{gist.formatted_time()}</time>{" "}{gist.words}</code></summary>
+                    <summary><code><time>{gist.formatted_time()}</time>{" "}{gist.message}</code></summary>
                     <code>{raw.to_owned()}</code>
                 </details>
             },

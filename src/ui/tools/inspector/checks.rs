@@ -60,7 +60,7 @@ fn view_property(row: &CheckRow, is_checked: bool, now: Position) -> Html {
                         <span class={if shows_verdict { class } else { "visually-hidden" }}>{verdict}</span></span>
                     <span class="mono faint">{tr!("checks.count", n = group_digits(row.checked))}</span>
                 </summary>
-                <p class="faint">{row.demand}</p>
+                <p class="faint">{row.description}</p>
                 {for row.violations.iter().map(|evidence| view_violation(evidence, now))}
                 if more > 0 && !row.violations.is_empty() {
                     <p class="faint">{tr!("checks.more", n = more)}</p>
@@ -133,8 +133,8 @@ fn status_class_icon_text(
 fn view_disabled_rule(rule: &DisabledRule) -> Html {
     html! {
         <li class="rule-off">
-            <p>{rule.sentence}</p>
-            <p class="warn">{format!("⚠ {}", tr!("checks.rule-off", without = rule.without))}</p>
+            <p>{rule.description}</p>
+            <p class="warn">{format!("⚠ {}", tr!("checks.rule-off", without = rule.consequence))}</p>
             <p class="faint">{tr!("checks.rule", section = rule.section, property = rule.property)}</p>
         </li>
     }

@@ -57,7 +57,7 @@ fn view_details(client: &ClientView, names: &Names) -> Html {
     let last = client.last.as_ref().map(|last| {
         let response = match &last.outcome {
             OutcomeView::Done(lines) => lines.join(" "),
-            OutcomeView::Failed(text) | OutcomeView::Unknown(text) => text.clone(),
+            OutcomeView::Failed(text) | OutcomeView::Indeterminate(text) => text.clone(),
             OutcomeView::Pending => String::new(),
         };
         html! { <>{last.command.clone()}<br />{response}</> }

@@ -77,7 +77,7 @@ fn view_command_row(selection: &Selection, view: &CommandView) -> Html {
         let id = format!("knob-{}", parameter as usize);
         let message = move |text| Message::SetParameter(parameter, text);
         let value = selection.input_value(parameter);
-        labeled_number_input(id, parameter.knob().name, &value, message)
+        labeled_number_input(id, parameter.spec().name, &value, message)
     });
     html! {
         <div class="row command">

@@ -12,9 +12,9 @@ pub fn view_faults(frame: &SharedFrame) -> Html {
         return Html::default();
     }
     let items = frame.faults.iter().map(|fault| {
-        let key = if fault.planned { key!("faults.planned") } else { key!("faults.until") };
+        let key = if fault.scheduled { key!("faults.planned") } else { key!("faults.until") };
         let when = tr_with(key, &[("time", &names::format_seconds(fault.at))]);
-        html! { <li>{view_spans(&fault.sentence, &frame.names)}{" "}<span class="faint">{when}</span></li> }
+        html! { <li>{view_spans(&fault.description, &frame.names)}{" "}<span class="faint">{when}</span></li> }
     });
     html! {
         <div class="sect faults">

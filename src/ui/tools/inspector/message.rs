@@ -46,7 +46,7 @@ pub fn view(player: &Player) -> Html {
 /// Describes whether a network message is in flight, held, delivered or lost, and why it was lost.
 fn describe_delivery(state: MessageState) -> String {
     let (key, at) = match state {
-        MessageState::Flying(at) => (key!("message.flying"), at),
+        MessageState::InFlight(at) => (key!("message.flying"), at),
         MessageState::Held(at, true) => (key!("message.held"), at),
         MessageState::Held(at, false) => (key!("message.link-held"), at),
         MessageState::Arrived(at) => (key!("message.arrived"), at),

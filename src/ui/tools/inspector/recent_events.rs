@@ -38,7 +38,7 @@ impl Memo for RecentEventsProps {
             html! {
                 <li key={event.number} class={if event.major { "major" } else { "faint" }}>
                     <span class="mono">{names::format_seconds(event.time)}</span>
-                    <span>{view_spans(&event.sentence, &self.member_names)}</span>
+                    <span>{view_spans(&event.description, &self.member_names)}</span>
                 </li>
             }
         });

@@ -107,7 +107,7 @@ fn fault_with_duration_and_start_time_is_scheduled() {
     let crash = PlayerMessage::RunCommand(Command::Crash, ViewId::Selected);
     press_control(&mut state, crash, &mut player);
     let fault = &player.frame().faults[0];
-    assert!(fault.planned && fault.at.0 == 9_000_000);
+    assert!(fault.scheduled && fault.at.0 == 9_000_000);
 }
 
 #[test]

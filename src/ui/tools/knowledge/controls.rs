@@ -18,11 +18,11 @@ pub fn view_member_picker(state: &State, player: &Player) -> Html {
     let Some(known) = &state.knowledge else {
         return Html::default();
     };
-    let ids: Vec<NodeId> = known.ring.iter().map(|peer| peer.id).collect();
+    let ids: Vec<NodeId> = known.peers.iter().map(|peer| peer.id).collect();
     let onchange = dispatcher().reform(move |event: Event| {
         Navigation::Select(CommandTarget::Member(ids[selected_index(&event)]), false)
     });
-    let options = known.ring.iter().map(|peer| {
+    let options = known.peers.iter().map(|peer| {
         html! { <option key={peer.id.0} selected={peer.id == player.selected_member()}>{tr!("know.title", member = peer.name)}</option> }
     });
     html! { <select id="know-who" aria-label={tr!("know.who")} {onchange}>{for options}</select> }
@@ -30,7 +30,7 @@ pub fn view_member_picker(state: &State, player: &Player) -> Html {
 
 /// Renders a status line that describes the selected member's most recent action.
 pub fn view_status_line(state: &State, player: &Player) -> Html {
-    let text = match state.knowledge.as_ref().map(|known| &known.deed) {
+    let text = match state.knowledge.as_ref().map(|known| &known.last_decision) {
         Some(Some(action)) => action.clone(),
         Some(None) => tr!("know.only").to_owned(),
         None => {

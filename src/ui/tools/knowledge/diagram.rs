@@ -17,9 +17,9 @@ pub fn view_diagram(state: &State) -> Html {
     let Some(known) = &state.knowledge else {
         return html! { <div class="knows" /> };
     };
-    let count = known.ring.len();
+    let count = known.peers.len();
     let position_of = |id| {
-        let index = known.ring.iter().position(|peer| peer.id == id)?;
+        let index = known.peers.iter().position(|peer| peer.id == id)?;
         Some(member_position(index, count))
     };
     let me = position_of(known.member).unwrap_or_default();
@@ -27,11 +27,11 @@ pub fn view_diagram(state: &State) -> Html {
         Ok(Address::Member(id)) => position_of(id),
         _ => None,
     };
-    let peers = known.ring.iter().map(|peer| {
+    let peers = known.peers.iter().map(|peer| {
         let at = position_of(peer.id).unwrap_or_default();
         let is_me = peer.id == known.member;
         html! {
-            <li class={if is_me { "me" } else { "peer" }} data-led={peer.led.to_string()} key={peer.id.0} style={position_style(at)} data-place={label_side(at)}>
+            <li class={if is_me { "me" } else { "peer" }} data-led={peer.was_leader.to_string()} key={peer.id.0} style={position_style(at)} data-place={label_side(at)}>
                 {if is_me { view_self(known, peer) } else { view_peer(peer) }}
             </li>
         }
@@ -99,7 +99,7 @@ fn view_self(known: &Knowledge, me: &Peer) -> Html {
                     <circle class="disc" r={MEMBER_RADIUS.to_string()} />
                 </g>
                 <g class="member-text" data-role={role}>
-                    <text class="number" y="0">{me.sign.clone()}</text>
+                    <text class="number" y="0">{me.monogram.clone()}</text>
                     <text class="term-number" y="17">{format!("T{}", known.term)}</text>
                 </g>
             </svg>
@@ -112,9 +112,9 @@ fn view_peer(peer: &Peer) -> Html {
     html! {
         <>
             <svg viewBox="-50 -50 100 100" aria-hidden="true">
-                if peer.led { {leader_crown(MEMBER_RADIUS - 3.0, 1.0)} }
+                if peer.was_leader { {leader_crown(MEMBER_RADIUS - 3.0, 1.0)} }
                 <circle class="disc" r={MEMBER_RADIUS.to_string()} />
-                <text class="number" y={if peer.term.is_some() { "0" } else { "7" }}>{peer.sign.clone()}</text>
+                <text class="number" y={if peer.term.is_some() { "0" } else { "7" }}>{peer.monogram.clone()}</text>
                 if let Some(term) = peer.term { <text class="term-number" y="17">{format!("T{term}")}</text> }
             </svg>
             <p><b>{peer.name.clone()}</b>{" "}<span>{peer.heard.clone()}</span></p>

@@ -20,9 +20,9 @@ pub fn view_own_state(state: &State, can_seek: bool) -> Html {
     // In a large cluster, the peers' rows would push the member's state out of view. They go below it instead, and only
     // if something is known about the peer's log.
     let is_first =
-        |peer: &&Peer| peer.id == known.member || known.ring.len() < CROWDED_MEMBER_COUNT;
-    let (first, mut rest): (Vec<&Peer>, Vec<&Peer>) = known.ring.iter().partition(is_first);
-    rest.retain(|peer| peer.stored.is_some());
+        |peer: &&Peer| peer.id == known.member || known.peers.len() < CROWDED_MEMBER_COUNT;
+    let (first, mut rest): (Vec<&Peer>, Vec<&Peer>) = known.peers.iter().partition(is_first);
+    rest.retain(|peer| peer.match_index.is_some());
     let rows = first.into_iter().map(|peer| {
         if peer.id == known.member {
             view_own_log(known, peer)
@@ -30,7 +30,7 @@ pub fn view_own_state(state: &State, can_seek: bool) -> Html {
             view_peer_log(peer)
         }
     });
-    let facts = known.facts.iter().map(|fact| {
+    let facts = known.own_state.iter().map(|fact| {
         html! {
             <div data-vote={fact.has_voted.map(|_| "true")}>
                 <dt>{fact.name}</dt>
@@ -77,7 +77,7 @@ fn view_own_log(known: &Knowledge, me: &Peer) -> Html {
 }
 
 fn view_peer_log(peer: &Peer) -> Html {
-    let text = match peer.stored {
+    let text = match peer.match_index {
         Some(index) => tr!("know.stored", index = index),
         None => tr!("know.unseen").to_owned(),
     };

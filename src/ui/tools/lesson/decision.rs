@@ -71,17 +71,18 @@ fn describe_outcome(open: &OpenLesson) -> Option<(&'static str, Vec<StyledSpan>)
         text: text.to_owned(),
         ..StyledSpan::default()
     };
-    match open.rule_violation.as_ref().map(|impact| &impact.broken) {
+    match open.rule_violation.as_ref().map(|impact| &impact.violation) {
         Some(Some(broken)) => {
             let fallback = || vec![plain(rules::property_description(broken.property))];
-            let property = moral.map_or_else(fallback, |moral| moral.promise.clone());
+            let property = moral.map_or_else(fallback, |moral| moral.safety_property.clone());
             Some((tr!("lesson.broken"), property))
         }
         Some(None) => Some((tr!("lesson.vain"), Vec::new())),
         None => {
             let chosen = guide.question()?.choices.get(guide.chosen_answer()?)?;
-            let moral = moral.filter(|_| chosen.is_right && guide.phase() == StepPhase::Stopped)?;
-            let paragraph = [&moral.rule[..], &[plain("\n")], &moral.promise].concat();
+            let moral =
+                moral.filter(|_| chosen.is_correct && guide.phase() == StepPhase::Stopped)?;
+            let paragraph = [&moral.rule[..], &[plain("\n")], &moral.safety_property].concat();
             Some((tr!("lesson.remember"), paragraph))
         }
     }
@@ -110,7 +111,7 @@ pub(super) fn view_outcome(open: &OpenLesson) -> Html {
 fn view_client_exchange(exchange: &ClientExchange) -> Html {
     html! {
         <li data-bad={exchange.is_bad.to_string()}>
-            <span>{exchange.client.clone()}</span>{" "}<code>{exchange.command.clone()}</code>{" "}<b>{exchange.answer.clone()}</b>
+            <span>{exchange.client.clone()}</span>{" "}<code>{exchange.command.clone()}</code>{" "}<b>{exchange.response.clone()}</b>
         </li>
     }
 }
@@ -125,7 +126,7 @@ pub(super) fn outcome_announcement(open: &OpenLesson) -> String {
         .rule_violation
         .iter()
         .flat_map(|impact| &impact.clients);
-    let clients = clients.map(|c| format!(" {}, {}: {}.", c.client, c.command, c.answer));
+    let clients = clients.map(|c| format!(" {}, {}: {}.", c.client, c.command, c.response));
     format!(" {heading}: {sentence}{}", clients.collect::<String>())
 }
 
@@ -142,7 +143,7 @@ pub fn view_rules_table(state: &State) -> Html {
                     {view_spans(&moral.rule)}
                     if open.wrong_decision_steps.contains(&step) { <small>{tr!("lesson.tried")}</small> }
                 </th>
-                <td>{view_spans(&moral.promise)}</td>
+                <td>{view_spans(&moral.safety_property)}</td>
             </tr>
         }
     });

@@ -47,7 +47,7 @@ fn view_next_button(page: &LessonPage, state: &State, is_retry: bool) -> Html {
     let label = match page.forward {
         _ if plays_script => tr!("lesson.watch").to_owned(),
         ForwardLabel::Next if is_retry => tr!("lesson.again").to_owned(),
-        ForwardLabel::Next | ForwardLabel::GoOn => tr!("lesson.next").to_owned(),
+        ForwardLabel::Next | ForwardLabel::Continue => tr!("lesson.next").to_owned(),
         ForwardLabel::Skip if page.phase == StepPhase::Playing && page.answer.is_some() => {
             tr!("lesson.skip-to-result").to_owned()
         }

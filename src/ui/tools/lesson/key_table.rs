@@ -18,7 +18,7 @@ pub fn view_key_table(state: &State, player: &Player) -> Html {
     let page = state.step_view_model.as_ref().filter(|_| is_highlighted);
     // Feedback on a question about a restore refers to the directory that etcd isn't using.
     let marks_files = files.iter().any(|file| file.is_unused_directory)
-        && page.is_some_and(|page| page.reply.is_some());
+        && page.is_some_and(|page| page.feedback.is_some());
     let page = page.filter(|_| !marks_files);
     let mentioned = page.map_or_else(lesson::MentionedRows::default, |page| {
         lesson::mentioned_rows(page, world, state.step_start_revision)

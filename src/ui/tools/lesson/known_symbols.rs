@@ -21,7 +21,7 @@ impl KnownSymbols {
     pub fn from_text(text: &str) -> KnownSymbols {
         let named = |name: &str| {
             let mut all = LegendSymbol::CLUSTER_SYMBOLS.into_iter();
-            all.find(|symbol| format!("{symbol:?}") == name)
+            all.find(|symbol| stored_name(*symbol) == name)
         };
         KnownSymbols {
             known: text.split_ascii_whitespace().filter_map(named).collect(),
@@ -31,7 +31,7 @@ impl KnownSymbols {
 
     /// Serializes the known symbols as a space-separated list of their names.
     pub fn to_text(&self) -> String {
-        let names: Vec<String> = self.known.iter().map(|s| format!("{s:?}")).collect();
+        let names: Vec<&str> = self.known.iter().copied().map(stored_name).collect();
         names.join(" ")
     }
 
@@ -46,6 +46,23 @@ impl KnownSymbols {
         let all = LegendSymbol::CLUSTER_SYMBOLS.into_iter();
         let new = all.filter(|s| !self.known.contains(s) && is_visible(*s, session, parts));
         self.new_in_this_step = new.take(MAX_NEW_PER_STEP).collect();
+    }
+}
+
+/// Returns the symbol's name in browser storage. It is empty if lessons never introduce the symbol.
+fn stored_name(symbol: LegendSymbol) -> &'static str {
+    match symbol {
+        LegendSymbol::Leader => "Leader",
+        LegendSymbol::Follower => "Follower",
+        LegendSymbol::Candidate => "Candidate",
+        LegendSymbol::Crashed => "Crashed",
+        LegendSymbol::Timer => "Timer",
+        LegendSymbol::Term => "Term",
+        LegendSymbol::Request => "Request",
+        LegendSymbol::Response => "Answer",
+        LegendSymbol::Committed => "Committed",
+        LegendSymbol::Persisted => "Stored",
+        _ => "",
     }
 }
 
@@ -75,7 +92,7 @@ fn is_visible(symbol: LegendSymbol, session: &Session, parts: &[UiPart]) -> bool
             nodes.flatten().any(|node| is_candidate(node.role()))
         }
         LegendSymbol::Crashed => nodes.any(|node| node.is_none()),
-        LegendSymbol::Request | LegendSymbol::Answer => {
+        LegendSymbol::Request | LegendSymbol::Response => {
             world.messages_in_flight().next().is_some() && !world.has_kubernetes()
         }
         // The lesson text explains the symbols of the Kubernetes demo.
@@ -83,11 +100,11 @@ fn is_visible(symbol: LegendSymbol, session: &Session, parts: &[UiPart]) -> bool
         // These symbols have their own labels, or the lesson text explains them.
         LegendSymbol::Value
         | LegendSymbol::Meter
-        | LegendSymbol::Alive
+        | LegendSymbol::Heartbeat
         | LegendSymbol::LostMessage
         | LegendSymbol::Unsynced
         | LegendSymbol::NoOp => false,
-        LegendSymbol::Committed | LegendSymbol::Stored => {
+        LegendSymbol::Committed | LegendSymbol::Persisted => {
             logs && nodes.flatten().any(|node| node.commit_index().0 > 0)
         }
     }
@@ -97,6 +114,15 @@ fn is_visible(symbol: LegendSymbol, session: &Session, parts: &[UiPart]) -> bool
 mod tests {
     use super::*;
     use quorum_cluster::WorldOptions;
+
+    #[test]
+    fn symbols_that_a_release_stored_stay_known() {
+        let stored = "Leader Follower Candidate Crashed Timer Term Request Answer Committed Stored";
+        let symbols = KnownSymbols::from_text(stored);
+        assert_eq!(symbols.to_text(), stored);
+        assert_eq!(symbols.known[7], LegendSymbol::Response);
+        assert_eq!(symbols.known[9], LegendSymbol::Persisted);
+    }
 
     #[test]
     fn each_symbol_is_introduced_once_and_at_most_two_per_step() {

@@ -50,7 +50,7 @@ impl State {
                 self.parse_and_open(shared.name(), shared.to_link(), "lesson", text, player);
             }
             Some(Err(error)) => {
-                (self.error, self.loading_name, self.start) = (Some(error.wording()), None, None);
+                (self.error, self.loading_name, self.start) = (Some(error.localize()), None, None);
                 player.emit(Navigation::OpenView(ViewId::Lesson));
             }
             None => {

@@ -75,7 +75,7 @@ use submission::SubmissionForm;
 use yew::prelude::*;
 
 /// The UI parts that display the moment at which the latest write became certain (impossible to lose).
-const CERTAINTY_UI_PARTS: [UiPart; 2] = [UiPart::Futures, UiPart::WriteMilestones];
+const CERTAINTY_UI_PARTS: [UiPart; 2] = [UiPart::FailureScenarios, UiPart::WriteMilestones];
 /// The lessons that come before the course introduces leaders and terms.
 const LESSONS_BEFORE_ROLES: [&str; 2] = ["keys", "one-member"];
 
@@ -270,7 +270,7 @@ impl Tool for State {
         let played = guide.played_step();
         let position = match guide.phase() {
             phase if phase.is_playing() && !page.is_exploring => session.position(),
-            StepPhase::Stopped | StepPhase::Done { by_learner: false } => played.stop,
+            StepPhase::Stopped | StepPhase::Done { by_student: false } => played.stop,
             StepPhase::Finished => played.end,
             _ => played.from,
         };
@@ -387,7 +387,7 @@ impl State {
     pub fn is_answer_correct(&self) -> Option<bool> {
         let guide = self.guide()?;
         let chosen = guide.question()?.choices.get(guide.chosen_answer()?)?;
-        Some(chosen.is_right)
+        Some(chosen.is_correct)
     }
 
     pub fn phase(&self) -> Option<StepPhase> {
@@ -505,7 +505,7 @@ impl State {
 
     /// Returns whether the student is solving a puzzle.
     pub fn is_solving_puzzle(&self) -> bool {
-        self.puzzle.is_some() && self.phase() == Some(StepPhase::Doing)
+        self.puzzle.is_some() && self.phase() == Some(StepPhase::Solving)
     }
 
     /// Handles the lesson's navigation messages, such as `Next`, `Back`, `GoToStep` and `Answer`.

@@ -125,7 +125,7 @@ impl Component for NextButton {
         // The first click of a double click has opened this question, task or summary.
         let needs_own_click = matches!(
             props.phase,
-            StepPhase::Asking | StepPhase::Doing | StepPhase::Finished
+            StepPhase::Asking | StepPhase::Solving | StepPhase::Finished
         );
         let onclick = ctx.link().batch_callback(move |event: MouseEvent| {
             (event.detail() < 2 || !needs_own_click).then_some(ButtonMessage::Pressed)

@@ -144,7 +144,7 @@ impl Pacer {
         player.playback.hold = match guide.phase() {
             StepPhase::Playing => PlaybackHold::Timed(START_DELAY_US),
             // Give the student time to read the new text, which says what to watch.
-            StepPhase::GoingOn => PlaybackHold::Timed(ACTION_PAUSE_WALL_US),
+            StepPhase::Continuing => PlaybackHold::Timed(ACTION_PAUSE_WALL_US),
             _ if guide.is_frozen() => PlaybackHold::ForUser,
             _ => PlaybackHold::None,
         };
@@ -153,7 +153,7 @@ impl Pacer {
     /// Pauses playback briefly if the lesson's script has just acted on the cluster or finished a `wait until`, so that
     /// the student sees each event. Returns whether a re-render is needed.
     pub fn pause_after_events(&mut self, guide: &Guide, player: &mut Player) -> bool {
-        let plays = matches!(guide.phase(), StepPhase::Playing | StepPhase::Showing);
+        let plays = matches!(guide.phase(), StepPhase::Playing | StepPhase::Demonstrating);
         if !plays || player.playback.is_on_hold() || guide.is_exploring(&player.session) {
             return false;
         }
@@ -204,8 +204,8 @@ impl Pacer {
         let far = match guide.phase() {
             _ if left > 0 || has_kubernetes => left,
             // No key moment remains before the next step or the end of the task.
-            StepPhase::GoingOn => guide.played_step().end.time.since(player.session.now()),
-            StepPhase::Showing => guide.played_step().stop.time.since(player.session.now()),
+            StepPhase::Continuing => guide.played_step().end.time.since(player.session.now()),
+            StepPhase::Demonstrating => guide.played_step().stop.time.since(player.session.now()),
             _ => 0,
         };
         let base = match FAST_FORWARD_TIERS.iter().find(|(from, _)| far >= *from) {
@@ -226,7 +226,7 @@ impl Pacer {
 
 /// Returns whether the student is working on a task with automatic hints. Puzzles give hints only on request.
 fn gives_automatic_hints(guide: &Guide, session: &Session) -> bool {
-    guide.phase() == StepPhase::Doing && !guide.is_exploring(session) && !guide.is_puzzle()
+    guide.phase() == StepPhase::Solving && !guide.is_exploring(session) && !guide.is_puzzle()
 }
 
 /// Returns the playback speed level to use `left_us` before a key moment (an event that the lesson's script waits for).
@@ -239,7 +239,7 @@ fn speed_before_key_moment(guide: &Guide, session: &Session, left_us: u64) -> us
     let mut moments = played.moments.iter().filter(|at| **at <= played.stop);
     let soon_after = session.now().after(left_us + SLOW_MOTION_LEAD_US);
     let is_decisive = match guide.phase() {
-        StepPhase::GoingOn => false,
+        StepPhase::Continuing => false,
         _ if guide.decision().is_some() => true,
         _ if guide.step().is_interactive() => moments.all(|moment| moment.time <= soon_after),
         _ => moments.count() == 1,

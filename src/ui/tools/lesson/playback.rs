@@ -67,7 +67,7 @@ impl State {
             return;
         }
         if let Some(OpenLesson { guide, .. }) = &mut self.open_lesson
-            && guide.phase() == StepPhase::Doing
+            && guide.phase() == StepPhase::Solving
             && !player.playback.is_playing
             && let Some(event) = guide.poll(&mut player.session)
         {
@@ -86,8 +86,8 @@ impl State {
     /// Handles a lesson state change caused by the simulation rather than by the user.
     fn handle_guide_event(&mut self, event: GuideEvent, player: &mut Player) {
         match event {
-            GuideEvent::Rested => player.playback.is_playing = false,
-            GuideEvent::Moved => player.playback.hold = PlaybackHold::None,
+            GuideEvent::AutoPaused => player.playback.is_playing = false,
+            GuideEvent::Unfrozen => player.playback.hold = PlaybackHold::None,
             GuideEvent::Reached | GuideEvent::Done => {
                 self.pacer.reset_hint_timer();
                 self.shows_wait_hint = false;
@@ -119,7 +119,7 @@ impl State {
     fn focus_target(&self) -> &'static str {
         match self.phase() {
             Some(StepPhase::Asking) => "#lesson-question",
-            Some(StepPhase::Doing) => "#lesson-words",
+            Some(StepPhase::Solving) => "#lesson-words",
             _ => "#lesson-next",
         }
     }
@@ -176,10 +176,10 @@ impl State {
                 self.known_symbols.start_step(&player.session, &parts);
             }
         }
-        if let StepPhase::Reading | StepPhase::Asking | StepPhase::Doing = guide.phase() {
+        if let StepPhase::Reading | StepPhase::Asking | StepPhase::Solving = guide.phase() {
             self.step_start_revision = view::newest_revision(player.session.world());
         }
-        if guide.phase() == StepPhase::Doing {
+        if guide.phase() == StepPhase::Solving {
             let (key, value) = initial_key_value(&guide.played_step().actions, &player.session);
             player.emit(Effect::PrefillWriteForm(key, value));
             player.reset_endpoint();
@@ -217,7 +217,7 @@ fn is_about_cluster_diagram(guide: &Guide) -> bool {
     let has_chart = step
         .ui_parts()
         .any(|part| CERTAINTY_UI_PARTS.contains(&part));
-    !has_chart && (!step.story.is_empty() || !guide.highlights().is_empty())
+    !has_chart && (!step.script.is_empty() || !guide.highlights().is_empty())
 }
 
 fn last_hint_text(guide: &Guide) -> String {

@@ -59,7 +59,7 @@ impl State {
         let Some(open) = &mut self.open_lesson else {
             return;
         };
-        self.shows_wait_hint = open.guide.request_hint(&player.session) == HintOutcome::Time;
+        self.shows_wait_hint = open.guide.request_hint(&player.session) == HintOutcome::Wait;
         let hints = open.guide.revealed_hints();
         let hint = hints.last().filter(|_| !self.shows_wait_hint);
         self.announcement = match hint {
@@ -70,14 +70,14 @@ impl State {
 }
 
 pub fn view_puzzle_controls(page: &LessonPage, puzzle: &PuzzleStatus) -> Html {
-    let is_solving = page.phase == StepPhase::Doing;
+    let is_solving = page.phase == StepPhase::Solving;
     let (made, fewest) = puzzle.moves_and_par;
     let count = match page.phase {
-        StepPhase::Done { by_learner: true } if made <= fewest => {
+        StepPhase::Done { by_student: true } if made <= fewest => {
             tr!("puzzle.fewest", moves = made)
         }
-        StepPhase::Done { by_learner: true } => tr!("puzzle.more", moves = made, fewest = fewest),
-        StepPhase::Doing => tr!("puzzle.moves", moves = made),
+        StepPhase::Done { by_student: true } => tr!("puzzle.more", moves = made, fewest = fewest),
+        StepPhase::Solving => tr!("puzzle.moves", moves = made),
         _ => String::new(),
     };
     let help = if puzzle.has_hint {
@@ -104,7 +104,7 @@ pub fn view_puzzle_feedback(
     let hint = page.hints.last().filter(|_| !state.shows_wait_hint);
     let has_note = puzzle.near_miss_feedback.is_some() || puzzle.is_exploring;
     let has_feedback = has_note || state.shows_wait_hint || hint.is_some();
-    if page.phase != StepPhase::Doing || !has_feedback {
+    if page.phase != StepPhase::Solving || !has_feedback {
         return Html::default();
     }
     // The last paragraph is the one that stays in view, so the result of the latest move comes after the hint.

@@ -33,8 +33,8 @@ fn view_choice(page: &LessonPage, open: &OpenLesson, index: usize, choice: &[Sty
         };
     };
     // No choice is marked until the simulation has played and the feedback is shown.
-    let (is_chosen, is_right) = (answer == index, page.right == Some(index));
-    let is_wrong = is_chosen && page.right.is_some() && !is_right;
+    let (is_chosen, is_right) = (answer == index, page.correct_answer == Some(index));
+    let is_wrong = is_chosen && page.correct_answer.is_some() && !is_right;
     let is_decision = open.guide.decision().is_some();
     // After a wrong decision, the simulation shows the consequences instead of marking the correct choice.
     if is_decision && !is_chosen && (open.guide.broken_rule().is_some() || !is_right) {
@@ -58,7 +58,7 @@ fn view_choice(page: &LessonPage, open: &OpenLesson, index: usize, choice: &[Sty
         <div {class} data-right={is_right.to_string()}>
             <i class="choice-mark" aria-hidden="true">if is_right { {"✓"} } else if is_wrong { {"✕"} }</i>
             <span>if let Some(label) = label { <span class="guess">{label}</span> }{text}</span>
-            if let Some((reply, _)) = page.reply.as_ref().filter(|_| is_chosen) {
+            if let Some((reply, _)) = page.feedback.as_ref().filter(|_| is_chosen) {
                 <div class="choice-reply" data-testid="reply">{view_text(reply, &open.url_id)}</div>
             }
         </div>

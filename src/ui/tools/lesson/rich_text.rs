@@ -96,8 +96,9 @@ fn view_link(text: Html, link: &Link, rich: &Passage, from: &str) -> Html {
             html! { <a href={lesson.to_url()}>{text}</a> }
         }
         Link::Web(url) => html! { <a href={url.clone()} target="_blank" rel="noopener">{text}</a> },
-        Link::Mark(index) => {
-            let Some(highlight) = rich.halos.get(*index).filter(|_| rich.lit) else {
+        Link::Highlight(index) => {
+            let Some(highlight) = rich.highlights.get(*index).filter(|_| rich.is_highlighted)
+            else {
                 return text;
             };
             let (kind, target) = match highlight {
@@ -186,7 +187,7 @@ pub fn plain_text(text: &Text) -> String {
 
 /// Returns the text that screen readers announce when the lesson enters a new step or phase.
 pub fn announcement(page: &LessonPage) -> String {
-    let reply = page.reply.as_ref().map(|(rich, is_right)| {
+    let reply = page.feedback.as_ref().map(|(rich, is_right)| {
         let text = plain_text(&rich.text);
         if *is_right {
             text
@@ -197,7 +198,7 @@ pub fn announcement(page: &LessonPage) -> String {
     match page.phase {
         StepPhase::Finished => page.end.0.replace('`', ""),
         StepPhase::Stopped => reply.unwrap_or_default(),
-        StepPhase::Reading | StepPhase::Asking | StepPhase::Doing => {
+        StepPhase::Reading | StepPhase::Asking | StepPhase::Solving => {
             let mut heading = page.heading.clone();
             if heading.ends_with(|last| !".?!".contains(last)) {
                 heading.push('.');

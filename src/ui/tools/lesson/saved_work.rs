@@ -66,7 +66,7 @@ impl OpenLesson {
             let submission = |run| Submission {
                 lesson: self.name.clone(),
                 step,
-                by: String::new(),
+                student: String::new(),
                 run,
             };
             let solves =

@@ -139,7 +139,7 @@ impl State {
         }
         let link = homework
             .to_link_with_time(open.work.latest_time() / 1_000)
-            .map_err(|error| error.wording());
+            .map_err(|error| error.localize());
         Some(link.map(|link| {
             Location::new(RouteId::Submissions)
                 .with_fragment(link + &text)

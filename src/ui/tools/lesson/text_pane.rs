@@ -81,7 +81,7 @@ fn view_step(page: &LessonPage, open: &OpenLesson, state: &State, tools: Html) -
                     spoiler_free_script(&open.markdown, &open.guide)
                 }</code></pre>
             }
-            if page.phase == StepPhase::GoingOn {
+            if page.phase == StepPhase::Continuing {
                 <div class="goes-on">{view_epilogue(open, tr!("lesson.goes-on"))}</div>
             } else {
                 if !has_decided { {view_new_cluster_note(&open.guide)}{view_text(&page.text, &open.url_id)} }
@@ -100,7 +100,7 @@ fn view_step(page: &LessonPage, open: &OpenLesson, state: &State, tools: Html) -
     html! {
         <div class="lesson-step" key={step_id}>
             {text}
-            if page.phase != StepPhase::GoingOn { <div class="lesson-task">{view_goals(page, open)}{tools}</div> }
+            if page.phase != StepPhase::Continuing { <div class="lesson-task">{view_goals(page, open)}{tools}</div> }
         </div>
     }
 }
@@ -116,7 +116,7 @@ pub fn view_task_instruction(state: &State) -> Html {
     let Some(open) = state
         .open_lesson
         .as_ref()
-        .filter(|it| it.guide.phase() == StepPhase::Doing)
+        .filter(|it| it.guide.phase() == StepPhase::Solving)
     else {
         return Html::default();
     };
@@ -142,7 +142,7 @@ fn question_phase_attribute(page: &LessonPage) -> Option<&'static str> {
     match page.phase {
         StepPhase::Asking => Some("open"),
         StepPhase::Stopped => Some("answered"),
-        StepPhase::GoingOn => None,
+        StepPhase::Continuing => None,
         _ => Some("plays"),
     }
 }
@@ -186,7 +186,7 @@ fn view_hints_and_conclusion(page: &LessonPage, open: &OpenLesson, state: &State
 
 fn view_hints(page: &LessonPage, open: &OpenLesson, offers: bool) -> Html {
     let hints = &page.hints;
-    if page.phase != StepPhase::Doing || (hints.is_empty() && !offers) {
+    if page.phase != StepPhase::Solving || (hints.is_empty() && !offers) {
         return Html::default();
     }
     let offer = offers.then(|| tr!("lesson.show-me"));

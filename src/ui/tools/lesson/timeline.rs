@@ -13,17 +13,17 @@ pub fn view_timeline(state: &State) -> Html {
         return Html::default();
     };
     let (timeline, current) = (&state.timeline, open.guide.step_index());
-    let bars = timeline.reigns.iter().map(|bar| {
+    let bars = timeline.leader_bars.iter().map(|bar| {
         let style = format!("left:{};width:{};", format_percent(bar.from), format_percent(bar.to - bar.from));
         if let Some(term) = bar.term {
             return html! { <i class="led" style={style + term_style(term)}></i> };
         }
-        let text = match bar.vacant_us {
+        let text = match bar.leaderless_us {
             Some(lasted) => leaderless_text(lasted),
             None => tr!("time.vacant").to_owned(),
         };
         // If the label doesn't fit, the style sheet shows only the duration.
-        let time = bar.vacant_us.map(format_duration);
+        let time = bar.leaderless_us.map(format_duration);
         html! { <i class="open" style={style}><span>{text}</span><span class="brief" aria-hidden="true">{time}</span></i> }
     });
     let steps = timeline.steps.iter().enumerate().map(|(step, at)| {
@@ -42,7 +42,7 @@ pub fn view_timeline(state: &State) -> Html {
             if open.guide.broken_rule().is_some() && open.guide.phase() == StepPhase::Stopped {
                 <i class="dead-end" style={format!("left:{}", format_percent(timeline.steps.get(current).copied().unwrap_or(0)))}></i>
             } else {
-                <i class="head" style={format!("left:{}", format_percent(timeline.here))}></i>
+                <i class="head" style={format!("left:{}", format_percent(timeline.playhead))}></i>
             }
             {for steps}
         </div>

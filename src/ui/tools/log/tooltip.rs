@@ -43,7 +43,7 @@ impl Memo for Shared<EntryTooltipProps> {
                         {tr!("why.life.term", term = history.term)}
                     </span>
                 </p>
-                if history.is_empty { <p>{tr!("why.life.noop")}</p> }
+                if history.is_noop { <p>{tr!("why.life.noop")}</p> }
                 if let Some(proposed) = proposed { <p class="faint">{proposed}</p> }
                 {entry_history_table(history, &self.names, None)}
             </div>

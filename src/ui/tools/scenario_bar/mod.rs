@@ -107,7 +107,7 @@ impl Tool for State {
         self.shown_step = self.open.as_mut().map(|open| {
             open.refresh(player);
             let (outline, index) = (&open.outline, open.step);
-            let range = (outline.timeline.steps[index].from, outline.end_of(index));
+            let range = (outline.timeline.steps[index].start, outline.end_of(index));
             ShownStep {
                 index,
                 view: outline.view_of(index).unwrap_or_default(),
@@ -158,7 +158,7 @@ impl State {
     pub fn after_reader_action(&mut self, player: &mut Player) {
         if let Some(open) = self.open.as_mut().filter(|it| !it.is_own) {
             let position = position_on_branch(&player.session, open.playback.branch);
-            let step_start = open.outline.timeline.steps[open.step].from;
+            let step_start = open.outline.timeline.steps[open.step].start;
             player.playback.is_playing |=
                 position == step_start || position >= open.outline.end_of(open.step);
             open.refresh(player);
@@ -203,8 +203,8 @@ impl State {
 impl OpenScenario {
     fn refresh(&mut self, player: &Player) {
         self.playback.refresh(&self.outline.timeline, player);
-        self.is_own =
-            self.playback.progress.is_own || count_actions(&player.session) != self.action_count;
+        self.is_own = self.playback.progress.has_branched
+            || count_actions(&player.session) != self.action_count;
         if !self.is_own {
             self.step = self.outline.step_at(player.session.position(), self.step);
         }

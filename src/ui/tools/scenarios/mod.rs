@@ -154,7 +154,7 @@ impl State {
         let active = self
             .active
             .as_ref()
-            .filter(|it| !it.playback.progress.is_own)?;
+            .filter(|it| !it.playback.progress.has_branched)?;
         active
             .script_steps()
             .caption(active.scenario, active.playback.progress.done)
@@ -175,9 +175,9 @@ impl State {
             .steps
             .iter()
             .enumerate()
-            .filter(|(_, step)| step.from >= opening);
+            .filter(|(_, step)| step.start >= opening);
         let captions = steps.filter_map(|(index, step)| {
-            Some(Caption::new(step.from, timeline.caption(scenario, index)?))
+            Some(Caption::new(step.start, timeline.caption(scenario, index)?))
         });
         let script = CaptionedScript::new(captions.collect(), playback.branch, timeline.end);
         Some(script.with_title(tr(scenario.title)))

@@ -94,14 +94,14 @@ impl ActiveScenario {
     fn view_footer(&self) -> Html {
         let progress = self.playback.progress;
         let total = self.script_steps().steps.len();
-        let state = if progress.is_own {
+        let state = if progress.has_branched {
             Some(("own", tr!("scenario.own")))
         } else if progress.done == total {
             Some(("passed", tr!("scenario.passed")))
         } else {
             None
         };
-        let (back, forward) = progress.ends;
+        let (back, forward) = progress.can_seek;
         let step = |id: &'static str, name: &'static str, message: Message, possible: bool| {
             html! {
                 <button type="button" {id} class="btn" disabled={!possible} onclick={on_click(message)}>{name}</button>
@@ -112,7 +112,7 @@ impl ActiveScenario {
                 <div class="scenario-state" role="status" data-testid="scenario-state">
                     if let Some((kind, text)) = state {
                         <p data-state={kind}>{text}</p>
-                        if progress.is_own {
+                        if progress.has_branched {
                             {button("btn", tr!("scenario.return"), Message::ReturnToScript)}
                         }
                     }
@@ -161,17 +161,17 @@ impl ActiveScenario {
         let progress = self.playback.progress;
         let (symbol, state, name) = if index < progress.done {
             ("✓", "done", tr!("scenario.line.done"))
-        } else if index > progress.done || progress.is_own {
+        } else if index > progress.done || progress.has_branched {
             ("", "ahead", tr!("scenario.line.ahead"))
         } else {
             ("▶", "now", tr!("scenario.line.now"))
         };
-        let moment = format_seconds(step.from.time);
+        let moment = format_seconds(step.start.time);
         html! {
             <li data-state={state} data-line={step.line.to_string()}>
                 <button type="button" class="script-line" aria-current={(state == "now").then_some("step")}
                     title={tr!("scenario.go", time = moment)}
-                    onclick={on_click(Message::Seek(step.from))}>
+                    onclick={on_click(Message::Seek(step.start))}>
                     <i aria-hidden="true">{symbol}</i><span>{text}</span>
                     <span class="visually-hidden">{name}</span>
                     <span class="script-time">{moment}</span>

@@ -45,7 +45,7 @@ impl Fixture {
 
     /// Seeks to the script statement with the given 0-based index.
     fn seek_statement(&mut self, statement: usize) {
-        let position = self.active().script_steps().steps[statement].from;
+        let position = self.active().script_steps().steps[statement].start;
         self.send(Message::Seek(position));
     }
 
@@ -99,7 +99,7 @@ fn scenario_plays_from_the_start() {
     page.state.refresh(&page.player);
     assert!(wall.is_some(), "playback stops at the next step");
     assert!(page.active().playback.progress.done > before);
-    while page.active().playback.progress.ends.1 {
+    while page.active().playback.progress.can_seek.1 {
         page.send(Message::NextStep);
     }
     let all = page.active().script_steps().steps.len();
@@ -118,7 +118,7 @@ fn acting_by_hand_is_undone_by_returning_to_the_scenario() {
     let before = page.active().playback.progress.done;
     let main = page.player.session.current_branch();
     page.crash_member();
-    assert!(page.active().playback.progress.is_own);
+    assert!(page.active().playback.progress.has_branched);
     page.send(Message::ReturnToScript);
     assert_eq!(page.player.session.current_branch(), main);
     assert!(page.active().playback.progress.done >= before);
@@ -155,9 +155,9 @@ fn reload_keeps_the_scenario_branch() {
     page.send(Message::ShowList);
     let mut reloaded = page.reloaded();
     assert!(reloaded.state.shows_list, "the list stays open");
-    assert!(reloaded.active().playback.progress.is_own);
+    assert!(reloaded.active().playback.progress.has_branched);
     reloaded.send(Message::ReturnToScript);
-    assert!(!reloaded.active().playback.progress.is_own);
+    assert!(!reloaded.active().playback.progress.has_branched);
     assert!(reloaded.active().playback.progress.done >= before);
     assert!(Fixture::new().reloaded().state.active.is_none());
 }

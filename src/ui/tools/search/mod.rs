@@ -50,7 +50,7 @@ impl Default for Form {
             query: SearchQuery {
                 members: 3,
                 profile: Profile::Everything,
-                without: None,
+                disabled_rule: None,
                 condition: None,
             },
             condition_text: String::new(),
@@ -80,7 +80,9 @@ impl Tool for State {
             Message::SetProfile(index) => {
                 form.query.profile = Profile::ALL[index.min(Profile::ALL.len() - 1)];
             }
-            Message::SetDisabledRule(index) => form.query.without = Rule::ALL.get(index).copied(),
+            Message::SetDisabledRule(index) => {
+                form.query.disabled_rule = Rule::ALL.get(index).copied()
+            }
             Message::SetCondition(condition) => {
                 (form.condition_text, form.error) = (condition, None)
             }

@@ -74,7 +74,7 @@ impl Form {
         let profile = Profile::ALL.iter().position(|each| *each == query.profile);
         let rules = Rule::ALL.map(rules::description).into_iter();
         let rules: Vec<&str> = rules.chain([tr!("search.all-rules")]).collect();
-        let is_disabled = |rule: &Rule| Some(*rule) == query.without;
+        let is_disabled = |rule: &Rule| Some(*rule) == query.disabled_rule;
         let off = Rule::ALL.iter().position(is_disabled);
         let sizes: Vec<String> = (1..=MAX_MEMBERS).map(|size| size.to_string()).collect();
         let sizes: Vec<&str> = sizes.iter().map(String::as_str).collect();
@@ -148,7 +148,7 @@ impl State {
 
 /// Renders the failing run that the search found: the failure, its actions, and a button that opens it.
 fn view_counterexample(found: &CounterexampleView) -> Html {
-    let steps = found.steps.iter().map(|(time, text)| {
+    let steps = found.actions.iter().map(|(time, text)| {
         html! { <li><span class="mono faint">{format_seconds(*time)}</span>{" "}{text.clone()}</li> }
     });
     html! {

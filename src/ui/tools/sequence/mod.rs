@@ -96,7 +96,7 @@ impl Tool for State {
         let selected = match message {
             Gesture::SaveSvg => return player.emit(save_svg_effect(self, player)),
             Gesture::ZoomToFit => {
-                let view = player.scene().first_view();
+                let view = player.scene().initial_window();
                 self.viewport.time_window = view.unwrap_or(self.viewport.time_window);
                 self.viewport.follows_playhead = view.is_none();
                 (self.is_fitted, self.cache_key) = (true, None);
@@ -110,7 +110,7 @@ impl Tool for State {
                 let current = selected_message(player).map(Selectable::Message);
                 let diagram = self.diagram.as_ref();
                 let next = diagram.and_then(|diagram| diagram.next_target(current, forward));
-                next.and_then(|hit| to_command_target(hit.thing))
+                next.and_then(|hit| to_command_target(hit.target))
             }
             gesture => {
                 let scene = player.scene();
@@ -136,7 +136,7 @@ impl Tool for State {
             return;
         }
         let (scene, Position { step, time: now }) = (player.scene(), player.scene().position());
-        self.viewport.max_span_us = scene.longest_view_us();
+        self.viewport.max_span_us = scene.max_span_us();
         self.update_shown_step();
         self.viewport.follow_playhead(now);
         let mut key = CacheKey {
@@ -155,7 +155,7 @@ impl Tool for State {
             return;
         }
         let diagram = if let Some(incident) = &player.incident {
-            incident.messages(&key.options)
+            incident.sequence_diagram(&key.options)
         } else {
             if self.is_fitted {
                 key.options.view =
@@ -232,7 +232,7 @@ impl State {
             player.seek_time(plot.time_at(hit.from.x));
             return None;
         }
-        to_command_target(hit.thing)
+        to_command_target(hit.target)
     }
 }
 
@@ -254,7 +254,7 @@ pub fn export_svg(state: &State, player: &Player) -> String {
     };
     let diagram = Figure::new(session, &options, state.figure_kind(FigureKind::Still)).diagram;
     let members = diagram.lanes.iter();
-    let members = members.filter(|lane| matches!(lane.of, Some(Address::Member(_))));
+    let members = members.filter(|lane| matches!(lane.address, Some(Address::Member(_))));
     let name = tr!(
         "sequence.paper.run",
         members = members.count(),
@@ -277,7 +277,7 @@ fn selected_message(player: &Player) -> Option<FlightId> {
 fn to_command_target(item: Selectable) -> Option<CommandTarget> {
     match item {
         Selectable::Message(flight) => Some(CommandTarget::Message(flight)),
-        Selectable::Operation(_) | Selectable::Deed(_) => None,
+        Selectable::Operation(_) | Selectable::Action(_) => None,
     }
 }
 

@@ -155,14 +155,14 @@ fn keyboard_zooms_around_visible_playhead() {
 #[test]
 fn click_selects_message_and_keyboard_moves_selection() {
     let mut app = fixture();
-    let line = app.state.diagram.as_ref().unwrap().spots[1].clone();
+    let line = app.state.diagram.as_ref().unwrap().hit_targets[1].clone();
     let middle = line.from.lerp(line.to, 0.5);
     app.send(Gesture::PointerDown(1, middle));
     app.send(Gesture::PointerUp(1, middle));
     let selected = app.selected_message().expect("a message is selected");
-    let spots = &app.state.diagram.as_ref().unwrap().spots;
+    let spots = &app.state.diagram.as_ref().unwrap().hit_targets;
     let target = Selectable::Message(selected);
-    assert!(spots.iter().any(|spot| spot.thing == target));
+    assert!(spots.iter().any(|spot| spot.target == target));
     app.send(Gesture::MoveSelection(true));
     assert_ne!(app.selected_message(), Some(selected));
     app.send(Gesture::MoveSelection(false));
@@ -172,8 +172,8 @@ fn click_selects_message_and_keyboard_moves_selection() {
 #[test]
 fn queried_message_is_highlighted_unless_another_is_selected() {
     let mut app = fixture();
-    let spots = app.state.diagram.as_ref().unwrap().spots.iter();
-    let messages = spots.filter_map(|spot| match spot.thing {
+    let spots = app.state.diagram.as_ref().unwrap().hit_targets.iter();
+    let messages = spots.filter_map(|spot| match spot.target {
         Selectable::Message(flight) => Some(flight),
         _ => None,
     });

@@ -112,8 +112,8 @@ const TOPOLOGY_FIELDS: [Field; 9] = [
     Field::ClientLatency,
     Field::ClientJitter,
     Field::Heartbeat,
-    Field::ElectionLeast,
-    Field::ElectionMost,
+    Field::MinElectionTimeout,
+    Field::MaxElectionTimeout,
     Field::ClientTimeout,
     Field::RequestTimeout,
 ];
@@ -145,8 +145,8 @@ impl Tool for State {
             Message::SetPaperPreset => self.set_preset(Preset::Paper, true),
             Message::SetEtcdVersion(version) => self.chosen_version = Some(version),
             Message::SetField(field, text) => {
-                if field == Field::ElectionLeast {
-                    self.overrides.remove(&Field::ElectionMost);
+                if field == Field::MinElectionTimeout {
+                    self.overrides.remove(&Field::MaxElectionTimeout);
                 }
                 self.overrides.insert(field, text);
             }
@@ -202,7 +202,7 @@ impl State {
             None => field_texts(options),
         };
         if options.raft.election_timeout_max == 2 * options.raft.election_timeout {
-            typed.remove(&Field::ElectionMost);
+            typed.remove(&Field::MaxElectionTimeout);
         }
         *self = State {
             member_count_input: NumberInputState::from_number(options.members),
@@ -292,18 +292,18 @@ impl State {
     fn build_session(&self, options: WorldOptions, seed: u64) -> Result<Session, String> {
         let setup = Setup::new(self.etcd_version()).with_paper_preset(self.uses_paper_preset);
         let session = Session::with_setup(options, seed, setup);
-        let mut session = session.map_err(|error| error.wording())?;
+        let mut session = session.map_err(|error| error.localize())?;
         if self.uses_kubeadm {
-            run_kubeadm_startup(&mut session).map_err(|error| error.wording())?;
+            run_kubeadm_startup(&mut session).map_err(|error| error.localize())?;
         } else if let Some(plan) = &self.placement {
             plan.apply_to_session(&mut session)
                 .map_err(|error| match error {
                     PlacementError::RoundTrip(_, message) => message,
-                    PlacementError::Action(error) => error.wording(),
+                    PlacementError::Action(error) => error.localize(),
                 })?;
         }
         if self.has_kubernetes_demo {
-            kubernetes::run_demo_startup(&mut session).map_err(|error| error.wording())?;
+            kubernetes::run_demo_startup(&mut session).map_err(|error| error.localize())?;
         }
         Ok(session)
     }
@@ -363,12 +363,12 @@ impl State {
         let wait_ms = 5_000 + 2 * timeout;
         let times = [
             (Field::Heartbeat, heartbeat),
-            (Field::ElectionLeast, timeout),
+            (Field::MinElectionTimeout, timeout),
             (Field::ClientTimeout, wait_ms),
             (Field::RequestTimeout, wait_ms + 2_000),
         ];
         let times = times.map(|(field, time)| (field, time.to_string()));
-        self.overrides.remove(&Field::ElectionMost);
+        self.overrides.remove(&Field::MaxElectionTimeout);
         self.overrides.extend(times);
     }
 
@@ -409,7 +409,7 @@ impl State {
     /// Returns whether the form overrides the maximum election timeout, which defaults to twice the minimum as in etcd.
     /// Such an override comes from loading the current run's settings into the form. Editing the minimum removes it.
     fn has_custom_election_range(&self) -> bool {
-        self.overrides.contains_key(&Field::ElectionMost)
+        self.overrides.contains_key(&Field::MaxElectionTimeout)
     }
 
     fn field_text(&self, field: Field) -> String {

@@ -11,7 +11,7 @@ use yew::prelude::*;
 pub fn view_option_sections(state: &State, errors: &FieldErrors) -> Html {
     let sections = Section::ALL.iter().map(|section| {
         let changed = state.is_section_changed(*section);
-        let is_shown = |field: &&Field| **field != Field::ElectionMost || state.has_custom_election_range();
+        let is_shown = |field: &&Field| **field != Field::MaxElectionTimeout || state.has_custom_election_range();
         let rows = section.fields().iter().filter(is_shown);
         let rows = rows.map(|field| view_field(state, *field, errors));
         html! {
@@ -52,7 +52,7 @@ fn view_field(state: &State, option: Field, errors: &FieldErrors) -> Html {
     }
     let message = errors.get(&option).cloned();
     let name = match option {
-        Field::ElectionLeast if !state.has_custom_election_range() => key!("set.election"),
+        Field::MinElectionTimeout if !state.has_custom_election_range() => key!("set.election"),
         _ => option.label_key(),
     };
     html! {

@@ -122,11 +122,14 @@ fn disabled_rule_is_shown_in_the_frame() {
     page.send(Message::ToggleRule(Rule::PreVote));
     page.send(Message::ToggleRule(Rule::PreVote));
     page.send(Message::Start);
-    assert_eq!(page.player.frame().vitals.modified, ["commit-own-term"]);
+    assert_eq!(
+        page.player.frame().vitals.disabled_rules,
+        ["commit-own-term"]
+    );
     assert!(!page.state.rules.all_on());
     page.send(Message::EnableAllRules);
     page.send(Message::Start);
-    assert!(page.player.frame().vitals.modified.is_empty());
+    assert!(page.player.frame().vitals.disabled_rules.is_empty());
 }
 
 #[test]
@@ -151,7 +154,10 @@ fn max_election_timeout_is_twice_the_typed_one() {
         let raft = &page.options().raft;
         (raft.election_timeout, raft.election_timeout_max)
     };
-    page.send(Message::SetField(Field::ElectionLeast, "700".to_owned()));
+    page.send(Message::SetField(
+        Field::MinElectionTimeout,
+        "700".to_owned(),
+    ));
     page.send(Message::Start);
     assert_eq!(timeouts(&page), (700, 1_400));
     assert!(!page.state.has_custom_election_range());
@@ -168,7 +174,10 @@ fn custom_election_range_is_kept_until_edited() {
     page.send(Message::SetSeed("8".to_owned()));
     page.send(Message::Start);
     assert_eq!(page.options().raft.election_timeout_max, 200);
-    page.send(Message::SetField(Field::ElectionLeast, "160".to_owned()));
+    page.send(Message::SetField(
+        Field::MinElectionTimeout,
+        "160".to_owned(),
+    ));
     page.send(Message::Start);
     assert_eq!(page.options().raft.election_timeout_max, 320);
 }

@@ -106,7 +106,7 @@ impl Tool for State {
                 None => {
                     let saved = player.session.save();
                     if let Err(error) = saved.check() {
-                        self.report_failure(error.wording());
+                        self.report_failure(error.localize());
                     }
                     player.emit(download_run_effect("run", saved.to_file()));
                 }
@@ -235,8 +235,8 @@ impl State {
         source: RunSource,
         player: &mut Player,
     ) {
-        let saved = saved.map_err(|error| error.wording());
-        match saved.and_then(|saved| Replayer::new(saved).map_err(|error| error.wording())) {
+        let saved = saved.map_err(|error| error.localize());
+        match saved.and_then(|saved| Replayer::new(saved).map_err(|error| error.localize())) {
             Ok(replayer) => {
                 self.pending_replay = Some((Box::new(replayer), source));
                 self.continue_opening(INITIAL_REPLAY_STEPS, player)
@@ -254,7 +254,7 @@ impl State {
         match replayer.advance(steps) {
             Ok(Replay::Running(replayer)) => self.pending_replay = Some((replayer, source)),
             Ok(Replay::Done(session)) => self.finish_opening(session, source, player),
-            Err(error) => self.fail_opening(error.wording(), source, player),
+            Err(error) => self.fail_opening(error.localize(), source, player),
         }
     }
 
@@ -286,6 +286,6 @@ fn download_run_effect(name: &str, text: String) -> Effect {
 pub fn read_first_file(files: &[File]) {
     if let Some(file) = files.first() {
         let on_load = dispatcher().reform(Message::FileRead);
-        read_text_file(file, MAX_TEXT, &OpenError::TooLong.wording(), on_load);
+        read_text_file(file, MAX_TEXT, &OpenError::TooLong.localize(), on_load);
     }
 }

@@ -143,7 +143,11 @@ impl Gesture {
                 None
             }
             Gesture::DragPartitionLine(index, from, to) => {
-                let members = positions.partition_lines().get(*index)?.behind.clone();
+                let members = positions
+                    .partition_lines()
+                    .get(*index)?
+                    .isolated_members
+                    .clone();
                 let to = if from.distance(*to) < MAX_CLICK_DISTANCE_PX {
                     Vec::new()
                 } else {
@@ -176,7 +180,8 @@ impl Gesture {
                 split_members(positions, &line).map(|(a, b)| (a.len(), b.len()))
             }
             Gesture::DragPartitionLine(index, ..) => cuts.get(*index).and_then(|cut| {
-                let enclosed = Gesture::members_after_drag(positions, &cut.behind, &line)?.len();
+                let enclosed =
+                    Gesture::members_after_drag(positions, &cut.isolated_members, &line)?.len();
                 Some((positions.member_layout.members.len() - enclosed, enclosed))
             }),
         };

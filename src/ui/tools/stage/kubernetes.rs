@@ -45,7 +45,7 @@ pub fn view(props: &StageProps, positions: &Shared<Positions>) -> Html {
         api_and_controllers_highlighted: [UiPart::ApiServer, UiPart::Controllers]
             .map(|part| highlights.has_ui_part(part)),
     };
-    let style = format!("font-size:{}px", format_coord(layout.letters));
+    let style = format!("font-size:{}px", format_coord(layout.font_size));
     html! {
         <g class="shop" style={style} data-testid="shop">
             {memo(control_plane)}
@@ -71,7 +71,7 @@ impl Memo for ControlPlaneProps {
         let Some(layout) = &self.positions.kubernetes else {
             return Html::default();
         };
-        let is_available = demo.api_server.tone == ComponentHealth::Well;
+        let is_available = demo.api_server.health == ComponentHealth::Healthy;
         let bent_wire = |from: f64, corner: Point, end: Point, runs: bool| {
             let [x, from, y, end_x, end_y] =
                 [corner.x, from, corner.y, end.x, end.y].map(format_coord);
@@ -83,12 +83,17 @@ impl Memo for ControlPlaneProps {
             bent_wire(from, end, end, runs)
         };
         let middle = |area: &Rect| (area.left + area.right) / 2.0;
-        let workers = layout.slabs.iter().zip(&demo.workers);
-        let workers = workers
-            .map(|(slab, node)| wire(middle(slab), (slab.bottom, -layout.border), node.runs));
+        let workers = layout.worker_platforms.iter().zip(&demo.workers);
+        let workers = workers.map(|(slab, node)| {
+            wire(
+                middle(slab),
+                (slab.bottom, -layout.api_server_height),
+                node.runs,
+            )
+        });
         let members = ring.members.iter().zip(&self.running_by_member);
         let members = members.map(|(node, runs)| {
-            let end = node.at.moved(0.0, -ring.outer_radius());
+            let end = node.position.moved(0.0, -ring.outer_radius());
             bent_wire(0.0, layout.connection_corner(end), end, *runs)
         });
         let card_wire = |card: Rect| wire(middle(&card), (0.0, card.top), true);
@@ -99,14 +104,14 @@ impl Memo for ControlPlaneProps {
             top,
             bottom,
         };
-        let baseline = layout.letters * 0.35 - layout.border / 2.0;
+        let baseline = layout.font_size * 0.35 - layout.api_server_height / 2.0;
         let at = Point::new(ring.width / 2.0, baseline);
         html! {
             <>
                 {view_rect("shop-sky", &full_width(-layout.height, 0.0), 0.0)}
                 <g>{for workers}{for members}{for cards}</g>
-                <g class="api-server" data-tone={demo.api_server.tone.name()} data-spoken={self.api_and_controllers_highlighted[0].to_string()}>
-                    {view_rect("shop-border", &full_width(-layout.border, 0.0), 0.0)}
+                <g class="api-server" data-tone={demo.api_server.health.name()} data-spoken={self.api_and_controllers_highlighted[0].to_string()}>
+                    {view_rect("shop-border", &full_width(-layout.api_server_height, 0.0), 0.0)}
                     {view_name(&demo.api_server.text, at, layout, self.api_and_controllers_highlighted[0])}
                 </g>
                 {view_card(ClientId::KUBECTL, &demo.kubectl, &layout.cards[0], false)}
@@ -119,7 +124,7 @@ impl Memo for ControlPlaneProps {
 fn view_card(client: ClientId, status: &ComponentStatus, area: &Rect, highlighted: bool) -> Html {
     let x = format_coord((area.left + area.right) / 2.0);
     html! {
-        <g class="shop-card" data-of={client.to_string()} data-tone={status.tone.name()} data-spoken={highlighted.to_string()}>
+        <g class="shop-card" data-of={client.to_string()} data-tone={status.health.name()} data-spoken={highlighted.to_string()}>
             {view_rect("", area, 8.0)}
             <text class="shop-name" x={x.clone()} y={format_coord(area.top + 17.5)}>{client_name(client)}</text>
             <text class="shop-note" {x} y={format_coord(area.bottom - 7.5)}>{status.text.clone()}</text>
@@ -142,7 +147,9 @@ struct WorkerNodeProps {
 impl Memo for WorkerNodeProps {
     fn view(&self) -> Html {
         let (worker, layout) = (&self.worker, self.positions.kubernetes.as_ref());
-        let Some((layout, slab)) = layout.and_then(|p| Some((p, p.slabs.get(self.index)?))) else {
+        let Some((layout, slab)) =
+            layout.and_then(|p| Some((p, p.worker_platforms.get(self.index)?)))
+        else {
             return Html::default();
         };
         let select = Navigation::Select(CommandTarget::Client(worker.client), false);
@@ -168,7 +175,7 @@ impl Memo for WorkerNodeProps {
             let matching = worker.pods.iter().zip(&corners).filter(|(p, _)| matches(p));
             let lefts: Vec<f64> = matching.map(|(_, at)| at.x).collect();
             let x = (lefts.first()? + lefts.last()? + width) / 2.0;
-            let y = slab.top - POD_SIZE.1 * scale - layout.letters * 0.7;
+            let y = slab.top - POD_SIZE.1 * scale - layout.font_size * 0.7;
             Some(Point::new(x, y))
         };
         let note = |class: &'static str, text: &'static str, matches: &dyn Fn(&Pod) -> bool| {
@@ -183,7 +190,9 @@ impl Memo for WorkerNodeProps {
             .or_else(|| note("shop-note lost", tr!("shop.no-answer"), &is_dead))
             .or_else(|| note("shop-note fresh", tr!("shop.new"), &|p| p.is_new));
         let mut title = client_name(worker.client);
-        if !worker.runs && layout.slabs.len() * 150 <= self.positions.member_layout.width as usize {
+        if !worker.runs
+            && layout.worker_platforms.len() * 150 <= self.positions.member_layout.width as usize
+        {
             title = format!("{title} · {}", tr!("state.crashed"));
         }
         // The text is outside the button, whose accessible name already describes the node.
@@ -207,7 +216,7 @@ impl Memo for WorkerNodeProps {
 
 /// Renders a name in the Kubernetes demo, on a highlighter's stroke if `highlighted`.
 fn view_name(text: &str, at: Point, layout: &KubernetesLayout, highlighted: bool) -> Html {
-    let font = layout.letters;
+    let font = layout.font_size;
     let width = (text.chars().count() as f64 * 0.6 + 1.4) * font;
     let tag = Rect::around(at.moved(0.0, -0.35 * font), width, 1.5 * font);
     html! {

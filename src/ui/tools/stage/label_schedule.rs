@@ -51,7 +51,12 @@ impl LabelSchedule {
                 .filter(|it| it.1.at(sent.midpoint(ends)).is_some());
             decided[i] = Some(
                 if keeps_labels
-                    && !labels_crowd(layout, halfway.map(|it| it.1.card.0 * it.1.card.1).sum())
+                    && !labels_crowd(
+                        layout,
+                        halfway
+                            .map(|it| it.1.label_size.0 * it.1.label_size.1)
+                            .sum(),
+                    )
                 {
                     Some((sent, ends))
                 } else if concurrent.len() < max_labels {
@@ -87,13 +92,13 @@ impl LabelSchedule {
     }
 }
 
-fn to_trajectory(path: &MessagePath, card: (f64, f64)) -> Trajectory {
+fn to_trajectory(path: &MessagePath, label_size: (f64, f64)) -> Trajectory {
     let stops = path.start_point.lerp(path.end_point, path.max_progress);
     let total_us = path.arrives_at.since(path.sent_at) as f64;
     let ends = path.sent_at.0 + (total_us * path.max_progress) as u64;
     Trajectory {
         from: (path.start_point, path.sent_at.0),
         to: (stops, ends),
-        card,
+        label_size,
     }
 }

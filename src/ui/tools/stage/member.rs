@@ -77,7 +77,7 @@ impl Memo for MemberProps {
         let onclick = on_click(Navigation::Select(target, false));
         // On the selected member, Space is left to the play/pause shortcut.
         let onkeydown = on_activation_key(Navigation::Select(target, true), !self.is_selected);
-        let (at, hue) = (svg_translate(pos.at), color_style(member));
+        let (at, hue) = (svg_translate(pos.position), color_style(member));
         let chip_top = self
             .key_value
             .as_ref()
@@ -167,7 +167,7 @@ impl MemberProps {
         let (offset, radius) = layout.member_metrics().power_button();
         let toggle = PlayerMessage::TogglePower(self.member.id);
         html! {
-            <g class="power" role="button" tabindex="0" transform={svg_translate(pos.at.moved(offset.x, offset.y))} data-power={self.member.id.to_string()}
+            <g class="power" role="button" tabindex="0" transform={svg_translate(pos.position.moved(offset.x, offset.y))} data-power={self.member.id.to_string()}
                 aria-label={label.clone()} onclick={on_click(toggle)} onkeydown={on_activation_key(toggle, true)}>
                 <title>{label}</title>
                 // A larger target for a finger, which reaches away from the member.
@@ -263,12 +263,12 @@ impl MemberProps {
         let note_chars = display_width(role) + term.as_ref().map_or(0, |it| display_width(it) + 3);
         let shift = |width: f64| {
             let half = (width / 2.0 + 3.0).min(layout.width / 2.0);
-            let x = pos.at.x.clamp(half, layout.width - half) - pos.at.x;
+            let x = pos.position.x.clamp(half, layout.width - half) - pos.position.x;
             (self.is_in_image && x != 0.0).then(|| format_coord(x))
         };
         let name_x = shift(display_width(&name) as f64 * NAME_CHAR_WIDTH_EM * sizes.name_font_size);
         // A layout with hidden labels leaves no space below the lowest members.
-        let is_above = pos.label == LabelPlace::Hidden && pos.at.y > layout.centre.y;
+        let is_above = pos.label == LabelPlace::Hidden && pos.position.y > layout.centre.y;
         let baseline = if is_above {
             -layout.timer_radius() - 10.0
         } else {

@@ -93,7 +93,7 @@ impl KeyValueProps {
         let size = sizes.text_badge_size(display_width(&text));
         Some((
             text,
-            sizes.unapplied_badge_centre(size.0, layout.width - pos.at.x),
+            sizes.unapplied_badge_centre(size.0, layout.width - pos.position.x),
             size,
         ))
     }

@@ -226,7 +226,7 @@ pub fn view_lost_messages(props: &StageProps, positions: &Positions, meters: Vec
     let losses = losses.map(|(loss, (marker, label_side))| {
         let cross = LostMessageProps {
             loss: loss.clone(),
-            position: marker.at,
+            position: marker.position,
             label_side,
         };
         keyed_memo(loss.flight.id.0, cross)

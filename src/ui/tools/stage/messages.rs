@@ -76,7 +76,7 @@ impl Memo for MessageProps {
             MessageShape::Request => ("request", 0.2),
             MessageShape::Granted | MessageShape::Refused => ("reply", 0.5),
         };
-        let held = flight.stopped.is_some();
+        let held = flight.held_since.is_some();
         let selected = self.is_selected.then_some("selected");
         let class = classes!("flight", shape, held.then_some("held"), selected);
         let highlighted = self.is_highlighted.then_some("itself");
@@ -132,8 +132,8 @@ impl LostMessageProps {
         let fraction =
             flight_fraction(path.sent_at.0, path.arrives_at.0, loss.at.0).min(path.max_progress);
         StageMarker {
-            at: path.start_point.lerp(path.end_point, fraction),
-            name: label_width(&loss.flight.label),
+            position: path.start_point.lerp(path.end_point, fraction),
+            label_width: label_width(&loss.flight.label),
             side: if path.start_point.x <= path.end_point.x {
                 LabelSide::Left
             } else {

@@ -50,7 +50,7 @@ impl Memo for LinksProps {
                 } else {
                     "link"
                 };
-                view_line(class, a.at, b.at)
+                view_line(class, a.position, b.position)
             })
         });
         let is_on_partition = |link: &&LinkView| match (link.from, link.to) {
@@ -224,7 +224,7 @@ pub fn view_partition_lines(
         let lines = positions.partition_lines().iter().map(|cut| {
             let path = partition_line_path(cut, positions);
             html! {
-                <g class="wall" role="img" data-testid="wall" aria-label={names.cut_label(&cut.behind)}>
+                <g class="wall" role="img" data-testid="wall" aria-label={names.cut_label(&cut.isolated_members)}>
                     <path class="wall-glow" d={path.clone()} />
                     <path class="wall-line" d={path} />
                 </g>
@@ -233,7 +233,7 @@ pub fn view_partition_lines(
         return html! { <g>{for lines}</g> };
     };
     let cuts = positions.partition_lines().iter().enumerate().map(|(i, cut)| {
-        let members = cut.behind.clone();
+        let members = cut.isolated_members.clone();
         let on_key = move |event: KeyboardEvent| {
             if matches!(event.key().as_str(), "Enter" | " ") {
                 event.prevent_default();
@@ -247,7 +247,7 @@ pub fn view_partition_lines(
         let path = partition_line_path(cut, positions);
         html! {
             <g class="wall" role="button" tabindex="0" data-testid="wall" onpointerdown={on_grab}
-                onkeydown={on_key} aria-label={names.cut_label(&cut.behind)}>
+                onkeydown={on_key} aria-label={names.cut_label(&cut.isolated_members)}>
                 <title>{tr!("wall.label")}</title>
                 <path class="wall-hit" d={path.clone()} />
                 <path class="wall-glow" d={path.clone()} />

@@ -84,7 +84,7 @@ impl Positions {
         let cards: Vec<Rect> = client_cards.iter().map(|it| it.1).collect();
         // A line starts at the point of its card that is nearest to the member.
         let nearest = cards.iter().zip(&members).map(|(card, id)| {
-            let at = layout.member(*id).map_or(layout.centre, |it| it.at);
+            let at = layout.member(*id).map_or(layout.centre, |it| it.position);
             Point::new(
                 at.x.clamp(card.left, card.right),
                 at.y.clamp(card.top, card.bottom),
@@ -132,7 +132,7 @@ impl Positions {
     pub fn centre_and_radius(&self, actor: Address) -> Option<(Point, f64)> {
         match actor {
             Address::Member(id) => Some((
-                self.member_layout.member(id)?.at,
+                self.member_layout.member(id)?.position,
                 self.member_layout.outer_radius(),
             )),
             Address::Client(_) => {
@@ -202,7 +202,7 @@ impl Positions {
         Some(MessagePath {
             sent_at: flight.sent,
             arrives_at: flight.arrives,
-            held_since: flight.stopped,
+            held_since: flight.held_since,
             start_point: start,
             end_point: end,
             max_progress: stop,
@@ -214,11 +214,18 @@ impl Positions {
         let members = &self.member_layout.members;
         let pairs = members.iter().enumerate().flat_map(|(i, a)| {
             let others = members[i + 1..].iter();
-            others.map(|b| (Address::Member(a.id), Address::Member(b.id), a.at, b.at))
+            others.map(|b| {
+                (
+                    Address::Member(a.id),
+                    Address::Member(b.id),
+                    a.position,
+                    b.position,
+                )
+            })
         });
         let wires = self.client_endpoints.iter().zip(&self.client_positions);
         let wires = wires.filter_map(|((client, member), at)| {
-            let end = self.member_layout.member(*member)?.at;
+            let end = self.member_layout.member(*member)?.position;
             Some((*client, Address::Member(*member), *at, end))
         });
         let mut best = (reach, None);

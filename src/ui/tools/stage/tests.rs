@@ -102,7 +102,7 @@ fn line_beside_all_members_is_rejected() {
 fn partition_and_heal_keep_individually_cut_links() {
     let mut stage = new_fixture(5);
     stage.select(link(1, 2));
-    stage.send_to_player(PlayerMessage::SetLinkDirection(Direction::There));
+    stage.send_to_player(PlayerMessage::SetLinkDirection(Direction::Forward));
     stage.send_to_player(PlayerMessage::RunCommand(Command::Cut, ViewId::Stage));
     assert!(!stage.is_connected(1, 2) && stage.is_connected(2, 1));
     stage.send(Message::Split(ids([1, 2, 3]), ids([4, 5])));

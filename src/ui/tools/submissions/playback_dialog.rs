@@ -15,7 +15,7 @@ pub fn view_playback(tables: &[GradeTable], position: CellPosition) -> Option<Ht
     let row = table.rows.get(position.row)?;
     let column = table.columns.get(position.column)?;
     let cell = row.cells.get(position.column)?;
-    let Some((code, TaskGrade::Judged(_, start))) = &cell.run else {
+    let Some((code, TaskGrade::Graded(_, start))) = &cell.run else {
         return None;
     };
     let at = format!("{}.{:06}", start.0 / 1_000_000, start.0 % 1_000_000);

@@ -70,7 +70,7 @@ fn view_student_header(row: &StudentRow) -> Html {
     html! {
         <th scope="row">
             <b>{row.name.clone()}</b>
-            <small class={if row.is_finished { "reached" } else { "unfinished" }}>{row.standing.clone()}</small>
+            <small class={if row.is_finished { "reached" } else { "unfinished" }}>{row.status.clone()}</small>
             {view_remarks(&row.remarks)}
             if !row.details.is_empty() { <small>{row.details.join(" · ")}</small> }
         </th>
@@ -90,7 +90,7 @@ fn view_cell(
             if column.has_task && cell.is_known {
                 <div class="proof-verdict">
                     {view_grade(cell)}
-                    if let Some((_, TaskGrade::Judged(..))) = cell.run {
+                    if let Some((_, TaskGrade::Graded(..))) = cell.run {
                         <button type="button" class="quiet" id={(played == Some(position)).then_some("played")} aria-label={label}
                             onclick={on_click(Message::PlayRun(Some(position)))}>
                             {tr!("play.play")}
@@ -98,7 +98,7 @@ fn view_cell(
                     }
                 </div>
             }
-            if let Some((_, TaskGrade::Unclear(error))) = &cell.run { <small>{error.wording()}</small> }
+            if let Some((_, TaskGrade::Ungradable(error))) = &cell.run { <small>{error.localize()}</small> }
             {view_student_explanation(column, cell)}
             {view_remarks(&cell.remarks)}
         </td>
@@ -108,7 +108,7 @@ fn view_cell(
 /// Renders a cell's grade and the number of actions that the student took.
 pub(super) fn view_grade(cell: &Cell) -> Html {
     match &cell.run {
-        Some((_, TaskGrade::Judged(grade, _))) => html! {
+        Some((_, TaskGrade::Graded(grade, _))) => html! {
             <span>
                 <b class={grade.is_reached.then_some("reached")}>{cell.grade_label()}</b>
                 <small>{tr!("proofs.in-actions", n = grade.actions)}</small>

@@ -62,7 +62,7 @@ fn marks_with_symbols(
     let marks = timeline.requests.iter();
     marks.map(move |mark| match retried.next_if_eq(&mark) {
         Some(_) => (*mark, Retried),
-        None => (*mark, OfRequestClass(mark.sign)),
+        None => (*mark, OfRequestClass(mark.class)),
     })
 }
 

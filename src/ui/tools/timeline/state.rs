@@ -123,13 +123,13 @@ impl Tool for State {
             Message::Redo => self.redo(player),
             Message::Gesture(gesture) => {
                 self.track_pointer(gesture, player);
-                let full = player.scene().whole();
+                let full = player.scene().full_window();
                 if let Some(x) = self.viewport.handle_gesture(gesture, full) {
                     self.seek_to_pointer(x, matches!(gesture, Gesture::PointerDown(..)), player);
                 }
             }
             Message::ZoomBySteps(notches) => {
-                let (now, full) = (player.scene().position().time, player.scene().whole());
+                let (now, full) = (player.scene().position().time, player.scene().full_window());
                 self.viewport.zoom_by(notches, now, full);
             }
             Message::SwitchBranch(id) => player.switch_branch(id),
@@ -156,7 +156,7 @@ impl Tool for State {
 impl State {
     /// Updates the chart. Unlike the messages, which also come from keys, only the workbench's chunk needs this.
     pub fn refresh_chart(&mut self, player: &Player) {
-        let (scene, full) = (player.scene(), player.scene().whole());
+        let (scene, full) = (player.scene(), player.scene().full_window());
         let position = scene.position();
         if position != self.last_playhead {
             self.last_playhead = position;
@@ -171,9 +171,9 @@ impl State {
         let every_us = if is_playing { REDRAW_INTERVAL_US } else { 1 };
         let inputs = CacheKey {
             branch: player.session.current_branch(),
-            summary_version: scene.outline().change_count(),
+            summary_version: scene.summary().change_count(),
             edit_count: player.session.edits(),
-            rounded_end_time: timeline::is_time_dependent(scene.outline(), end)
+            rounded_end_time: timeline::is_time_dependent(scene.summary(), end)
                 .then_some(end.0 / every_us),
             window,
             width,
@@ -182,7 +182,7 @@ impl State {
             self.cache_key = Some(inputs);
             let timeline = scene.timeline(window, width);
             self.retried_marks
-                .set_if_changed(timeline.retried_marks(scene.outline()));
+                .set_if_changed(timeline.retried_marks(scene.summary()));
             // Many events don't change the chart. Keep the old `Shared` then, so that it isn't re-rendered.
             if *self.timeline != timeline {
                 self.timeline = Shared::new(timeline);
@@ -191,23 +191,23 @@ impl State {
         self.playhead_description = if is_playing {
             String::new()
         } else {
-            scene.playhead_words()
+            scene.describe_playhead()
         };
         // An incident's logs show only when there was no leader, not when writes were unavailable.
         let is_run = player.incident.is_none();
-        let summary = is_run.then(|| timeline::outage_summary(scene.outline(), end));
+        let summary = is_run.then(|| timeline::outage_summary(scene.summary(), end));
         self.outage_summary = summary.flatten();
         let is_why_open = player.open_views.contains(&ViewId::Why);
         self.selected_mark = match player.why.topic().filter(|_| is_why_open) {
-            Some(Topic::Operation(id)) => self.timeline.mark_for_request(scene.outline(), id, end),
+            Some(Topic::Operation(id)) => self.timeline.mark_for_request(scene.summary(), id, end),
             _ => None,
         };
         let hover_x = self.viewport.hover_x;
         let hovered = hover_x.and_then(|x| self.request_at(x, player));
         self.hovered_request = hovered;
         self.tooltip = hover_x.map(|x| {
-            let request = hovered.and_then(|id| scene.request_words(id, end));
-            let text = request.unwrap_or_else(|| scene.under_words(&self.timeline, x));
+            let request = hovered.and_then(|id| scene.describe_request(id, end));
+            let text = request.unwrap_or_else(|| scene.describe_hover(&self.timeline, x));
             (x, text)
         });
     }
@@ -215,7 +215,7 @@ impl State {
     /// Returns the time range that the timeline shows: the zoomed range, or else the entire run.
     pub fn window(&self, player: &Player) -> Window {
         let zoomed = self.viewport.zoom_window;
-        zoomed.unwrap_or_else(|| player.scene().whole())
+        zoomed.unwrap_or_else(|| player.scene().full_window())
     }
 
     /// Returns the request whose mark is near pixel column `x` and the pointer's last y position.
@@ -224,7 +224,7 @@ impl State {
         let layout = VerticalLayout::new(self.height, timeline);
         let (height, reach) = layout.y_to_latency(self.pointer_position.y, HIT_RADIUS_PX)?;
         let mark = timeline.nearest_request_mark(x, height, (HIT_RADIUS_PX, reach))?;
-        timeline.request_for_mark(player.scene().outline(), mark)
+        timeline.request_for_mark(player.scene().summary(), mark)
     }
 
     /// Tracks the pointer and the chart's height, and selects a request when its mark is clicked rather than dragged.
@@ -251,7 +251,7 @@ impl State {
     /// Selects the next (`forward`) or previous request plotted on the timeline. The search starts at the selected
     /// request, or at the playhead if no request is selected.
     fn select_adjacent_request(&self, forward: bool, player: &mut Player) {
-        let summary = player.scene().outline();
+        let summary = player.scene().summary();
         // Requests are numbered from 1, in the order in which they were sent.
         let sent = summary.count_requests_before(player.scene().position().time) as u64;
         let (before, after) = match (player.why.topic(), self.selected_mark) {
@@ -272,7 +272,9 @@ impl State {
         };
         select_request(id, player);
         // The status tells a screen reader which request it is. Moving the focus lets Tab continue in the explanation.
-        player.status = player.scene().request_words(id, player.scene().end().time);
+        player.status = player
+            .scene()
+            .describe_request(id, player.scene().end().time);
         player.emit(Effect::Focus(".why"));
     }
 
@@ -285,7 +287,7 @@ impl State {
         let (window, width) = (self.window(player), self.viewport.width);
         let scene = player.scene_mut();
         let target = if is_down {
-            seek_target(scene.outline(), window, width, x)
+            seek_target(scene.summary(), window, width, x)
         } else {
             Err(window.time_at(x, width))
         };

@@ -102,14 +102,14 @@ impl LanePainter<'_> {
         for (index, lane) in self.timeline.lanes.iter().enumerate() {
             let (top, pitch) = self.lane_top_and_height(index);
             for bar in &lane.bars {
-                let (class, share) = match bar.standing {
+                let (class, share) = match bar.status {
                     MemberStatus::Leader => ("tl-leader", 84),
                     MemberStatus::Follower => ("tl-follower", 60),
                     MemberStatus::Candidate => ("tl-candidate", 60),
                     MemberStatus::Paused => ("tl-paused", 60),
                     MemberStatus::Crashed => ("tl-crashed", 10),
                 };
-                let style = match bar.standing {
+                let style = match bar.status {
                     MemberStatus::Crashed => "",
                     _ => term_style(bar.term),
                 };
@@ -124,7 +124,7 @@ impl LanePainter<'_> {
 
     /// Draws a dashed outline where a member's status is only inferred from imported etcd logs, not stated in them.
     fn draw_inferred_ranges(&mut self) {
-        for (member, from, to) in &self.timeline.concluded {
+        for (member, from, to) in &self.timeline.inferred {
             let mut lanes = self.timeline.lanes.iter();
             if let Some(index) = lanes.position(|lane| lane.member == *member) {
                 let (top, pitch) = self.lane_top_and_height(index);
@@ -137,7 +137,7 @@ impl LanePainter<'_> {
     /// Draws a bracket over all lanes for the duration of each network partition.
     fn draw_partitions(&mut self) {
         let (top, bottom) = self.layout.lanes_y_range;
-        for (from, to) in &self.timeline.cuts {
+        for (from, to) in &self.timeline.partitions {
             let path = self.path_for_class("tl-cut");
             let _ = write!(path, "M{from} {bottom}V{}H{to}V{bottom}", top + 1);
         }

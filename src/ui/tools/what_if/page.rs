@@ -29,14 +29,14 @@ pub fn view(state: &State) -> Html {
             }
             <ul class="plain small">{for changes}</ul>
             <div role="status" data-testid="what-if-sentence">
-                if !report.broken.is_empty() {
-                    <ul class="promises">{for report.broken.iter().map(view_violation)}</ul>
+                if !report.violations.is_empty() {
+                    <ul class="promises">{for report.violations.iter().map(view_violation)}</ul>
                 }
-                if !report.sentence.is_empty() { <p><b>{report.sentence.clone()}</b></p> }
+                if !report.summary.is_empty() { <p><b>{report.summary.clone()}</b></p> }
             </div>
             if let Some(safety) = what_if.and_then(|what_if| what_if.no_violation_text()) { <p data-testid="what-if-safety">{safety}</p> }
             if !report.rows.is_empty() { {view_table(&report)} }
-            {for report.executed.iter().chain(&report.refused).chain(&report.delayed).map(|remark| html! { <p class="small">{remark.clone()}</p> })}
+            {for report.executed.iter().chain(&report.rejected).chain(&report.delayed).map(|remark| html! { <p class="small">{remark.clone()}</p> })}
             if is_running {
                 <div class="row">
                     <progress max={total.to_string()} value={done.to_string()}
@@ -60,13 +60,13 @@ pub fn view(state: &State) -> Html {
 }
 
 fn view_violation(violated: &ViolationReport) -> Html {
-    let links = violated.places.iter().enumerate().map(|(index, target)| {
+    let links = violated.links.iter().enumerate().map(|(index, target)| {
         let comma = if index > 0 { ", " } else { " " };
         let message = Message::GoToViolation(target.moment);
         let link = button("moment", target.text.clone(), message);
         html! { <>{comma}{target.name}{" "}{link}</> }
     });
-    violation_item(&violated.sentence, links.collect(), violated.demand)
+    violation_item(&violated.title, links.collect(), violated.description)
 }
 
 fn view_link(state: &State) -> Html {
@@ -87,15 +87,15 @@ fn view_table(report: &ComparisonReport) -> Html {
     let (done, _) = report.runs;
     // Safety violations are listed above the table.
     let rows = report.rows.iter();
-    let rows = rows.filter(|row| row.figure != Metric::Violated).map(|row| {
-        let values = row.written.iter();
+    let rows = rows.filter(|row| row.metric != Metric::Violated).map(|row| {
+        let values = row.formatted.iter();
         let values = values.map(|text| html! { <td class="num">{text.clone()}</td> });
         html! {
             <>
-                <tr data-figure={format!("{:?}", row.figure)} data-differs={row.differs.to_string()}>
-                    <th scope="row">{row.figure.name()}</th>{for values}
+                <tr data-metric={format!("{:?}", row.metric)} data-differs={row.differs.to_string()}>
+                    <th scope="row">{row.metric.name()}</th>{for values}
                 </tr>
-                if !row.spread[0].is_empty() && done > 1 { <tr class="spread"><td colspan="3">{view_distribution(row)}</td></tr> }
+                if !row.distribution[0].is_empty() && done > 1 { <tr class="spread"><td colspan="3">{view_distribution(row)}</td></tr> }
             </>
         }
     });
@@ -128,7 +128,7 @@ fn view_distribution(row: &ComparisonRow) -> Html {
         let strokes = values.iter().map(|x| format!("M{x} {top}v7"));
         strokes.collect::<String>()
     };
-    let [baseline, variant] = &row.spread;
+    let [baseline, variant] = &row.distribution;
     html! {
         <svg viewBox="-2 0 1004 16" preserveAspectRatio="none" aria-hidden="true">
             <path class="here" d={strokes(baseline, 0)} />

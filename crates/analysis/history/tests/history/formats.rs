@@ -140,8 +140,8 @@ fn initial_values_apply_per_key() {
     assert!(
         history
             .with_initial_values(&InitialValues {
-                all: None,
-                own: per_key
+                default_value: None,
+                per_key: per_key
             })
             .is_err()
     );

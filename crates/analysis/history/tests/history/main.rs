@@ -12,8 +12,8 @@ fn check_history(text: &str, initial: &[(&str, &str)]) -> Report {
         .iter()
         .map(|(key, value)| (key.to_string(), value.to_string()));
     let initial = InitialValues {
-        all: None,
-        own: per_key.collect(),
+        default_value: None,
+        per_key: per_key.collect(),
     };
     let history = read(text, None).unwrap_or_else(|error| panic!("{error:?}\n{text}"));
     report(&history.with_initial_values(&initial).unwrap(), BUDGET)

@@ -2,7 +2,7 @@
 //! contradicts it. The symptoms behind a withdrawn claim are still reported.
 
 use crate::evidence::IndexedLogs;
-use crate::finding::FindingKind::{LeaderLost, NoMajority, Paused};
+use crate::finding::FindingKind::{LeaderLost, Paused, QuorumLost};
 use crate::finding::{Finding, LeaderChange, LineRef};
 use crate::leaders::Leadership;
 use crate::log_event::{LogEvent, Record};
@@ -16,11 +16,15 @@ pub fn withdraw(evidence: &IndexedLogs<'_>, found: &mut Vec<Finding>) -> Option<
         let delay = 2 * evidence.election_timeout_us + SECOND;
         let mut leaderships = evidence.leaderships.iter();
         let (led, from, to) = match finding.change {
-            Some(change) if !change.in_order => {
+            Some(change) if !change.graceful => {
                 let led = leaderships.rfind(|led| led.from < change.at);
-                (led, change.at - change.without.max(0) + delay, change.at)
+                (
+                    led,
+                    change.at - change.leaderless_us.max(0) + delay,
+                    change.at,
+                )
             }
-            None if finding.what == NoMajority => {
+            None if finding.kind == QuorumLost => {
                 let (from, to) = (finding.from + delay, finding.until.unwrap_or(evidence.to));
                 let led = leaderships.rfind(|led| led.from <= finding.from);
                 (led.filter(|_| from < to), from, to)
@@ -29,15 +33,15 @@ pub fn withdraw(evidence: &IndexedLogs<'_>, found: &mut Vec<Finding>) -> Option<
         };
         if let Some(line) = led.and_then(|led| kept_term_line(evidence, led, from)) {
             (contradiction, finding.change) = (Some(line.into()), None);
-            return !matches!(finding.what, NoMajority | LeaderLost | Paused);
+            return !matches!(finding.kind, QuorumLost | LeaderLost | Paused);
         }
         let mut members = evidence.member_indices();
         let commit = members.find_map(|member| commit_line(evidence, member, from, to - SECOND));
         if let (Some(_), Some(change)) = (commit, &mut finding.change) {
-            change.without = LeaderChange::UNKNOWN_GAP;
+            change.leaderless_us = LeaderChange::UNKNOWN_GAP;
         }
         contradiction = commit.map(LineRef::from).or(contradiction);
-        commit.is_none() || finding.what != NoMajority
+        commit.is_none() || finding.kind != QuorumLost
     });
     contradiction
 }

@@ -18,7 +18,7 @@ pub fn find_logged(evidence: &IndexedLogs<'_>) -> Vec<Finding> {
     found
 }
 
-/// Returns a finding for each start with `--force-new-cluster`: see [`FindingKind::Began`].
+/// Returns a finding for each start with `--force-new-cluster`: see [`FindingKind::ClusterStarted`].
 pub fn find_forced_new_clusters(evidence: &IndexedLogs<'_>) -> Vec<Finding> {
     let mut found = Vec::new();
     for (member, processes) in evidence.processes.iter().enumerate() {
@@ -26,7 +26,7 @@ pub fn find_forced_new_clusters(evidence: &IndexedLogs<'_>) -> Vec<Finding> {
             let Some(line) = process.forced_line() else {
                 continue;
             };
-            let mut finding = Finding::new(FindingKind::Began, vec![member], line.at);
+            let mut finding = Finding::new(FindingKind::ClusterStarted, vec![member], line.at);
             finding.lines.push(line.into());
             // The process also replays older removals, but those members weren't voters just before.
             let voters = evidence.voters_at(process.first().at - 1);
@@ -56,7 +56,7 @@ fn peer_and_duration(line: &Record) -> (u64, i64) {
 
 fn to_finding(evidence: &IndexedLogs<'_>, episode: &Episode<'_>) -> Option<Finding> {
     use LogEvent::{Commits, GotStore, Ready, ReceivesSnapshot};
-    let (id, took) = peer_and_duration(episode.lines[0]);
+    let (id, duration) = peer_and_duration(episode.lines[0]);
     let (by, last) = (episode.observers[0], episode.last_seen);
     let ended = episode.recovery_line.map(|end| end.at);
     let peers = episode.lines.iter().map(|line| peer_and_duration(line).0);
@@ -82,13 +82,13 @@ fn to_finding(evidence: &IndexedLogs<'_>, episode: &Episode<'_>) -> Option<Findi
         Symptom::Corrupt => new(FindingKind::Corrupt, named().collect()).with_end(ended, None),
         Symptom::Refused { host, why } => {
             let text = |id| evidence.metadata.texts.get(id).to_owned();
-            let (address, why) = (text(host), text(why));
-            let kind = FindingKind::Certificate { address, why };
+            let (address, error) = (text(host), text(why));
+            let kind = FindingKind::Certificate { address, error };
             new(kind, episode.observers.clone()).with_end(Some(last), None)
         }
         Symptom::Stalled => {
-            let (longest, times) = (0, episode.lines.len() as u32);
-            let mut finding = new(FindingKind::SlowRequests { longest, times }, vec![by]);
+            let (longest, count) = (0, episode.lines.len() as u32);
+            let mut finding = new(FindingKind::SlowRequests { longest, count }, vec![by]);
             let start = evidence.process_at(by, last).map(|it| it.first().at);
             let mut earlier = evidence.lines_between(by, start.unwrap_or(last), last);
             let is_step = |it| matches!(it, ReceivesSnapshot { .. } | GotStore { .. } | Ready);
@@ -101,8 +101,12 @@ fn to_finding(evidence: &IndexedLogs<'_>, episode: &Episode<'_>) -> Option<Findi
             finding
         }
         // A shorter defragmentation goes unnoticed.
-        Symptom::Defragmented if took > SECOND / 2 => {
-            let finding = Finding::new(FindingKind::Defragmented { took }, vec![by], last - took);
+        Symptom::Defragmented if duration > SECOND / 2 => {
+            let finding = Finding::new(
+                FindingKind::Defragmented { duration },
+                vec![by],
+                last - duration,
+            );
             finding.with_until(last).with_lines([episode.lines[0]])
         }
         Symptom::MemberAdded => {
@@ -142,8 +146,8 @@ fn find_id_or_clock_mismatch(evidence: &IndexedLogs<'_>, symptom: Symptom) -> Ve
         let new = |kind| Finding::from_episode(kind, members, episode);
         match (same, symptom) {
             (Some(known), _) => known.lines.push(episode.lines[0].into()),
-            (None, Symptom::Foreign) => found.push(new(FindingKind::Foreign)),
-            (None, _) => found.push(new(FindingKind::ClockWrong { by }).with_end(None, None)),
+            (None, Symptom::Foreign) => found.push(new(FindingKind::ClusterIdMismatch)),
+            (None, _) => found.push(new(FindingKind::ClockSkew { by }).with_end(None, None)),
         }
     }
     found

@@ -70,15 +70,15 @@ impl LeaderLoss<'_> {
 
     /// Adds the leader change and its log lines to `cause`. `since` is the time when the old leader was lost, if known.
     fn attach_to(&self, mut cause: Finding, since: Option<Timestamp>) -> Finding {
-        let is_out = cause.what.is_member_outage() || self.old_leadership.step_down_line.is_some();
+        let is_out = cause.kind.is_member_outage() || self.old_leadership.step_down_line.is_some();
         let since = since.filter(|since| self.was_certainly_leaderless(*since, is_out));
         let gap = since.map(|since| (self.gap_ended_at - since).max(0));
         cause.change = Some(LeaderChange {
             before: self.old_leadership.leader,
             next: self.next_leadership.map(|next| next.leader),
             at: self.gap_ended_at,
-            without: gap.unwrap_or(LeaderChange::UNKNOWN_GAP),
-            in_order: false,
+            leaderless_us: gap.unwrap_or(LeaderChange::UNKNOWN_GAP),
+            graceful: false,
         });
         let (old, elected) = (
             self.old_leadership,
@@ -110,14 +110,20 @@ impl LeaderLoss<'_> {
         let mut before = evidence.lines_between(leader, at - 5 * SECOND, at + SECOND / 10);
         let has_signal = before.any(|line| matches!(line.event, LogEvent::ToldToStop(_)));
         let stop = found.iter().position(|stop| {
-            let is_stop = matches!(stop.what, FindingKind::Stopped { .. });
+            let is_stop = matches!(stop.kind, FindingKind::Stopped { .. });
             let is_soon = (0..10 * SECOND).contains(&(stop.from - at));
             has_signal && is_stop && is_soon && stop.members == [leader]
         });
-        let moved = || Finding::new(FindingKind::Moved { to: next.leader }, vec![leader], at);
+        let moved = || {
+            Finding::new(
+                FindingKind::LeadershipTransfer { to: next.leader },
+                vec![leader],
+                at,
+            )
+        };
         let cause = stop.map_or_else(moved, |stop| found.remove(stop));
         let mut finding = self.attach_to(cause.with_lines([first]), Some(at));
-        finding.change.as_mut()?.in_order = true;
+        finding.change.as_mut()?.graceful = true;
         Some(finding)
     }
 
@@ -136,7 +142,7 @@ impl LeaderLoss<'_> {
         let last = old.step_down_line.map(|line| line.at + SECOND);
         let window = first.unwrap_or(old.from)..=last.unwrap_or(self.gap_ended_at);
         let is_lost = self.next_leadership.is_some() || old.last_contact.is_some();
-        let explains = |cause: &Finding| match &cause.what {
+        let explains = |cause: &Finding| match &cause.kind {
             _ if !cause.members.contains(&old.leader) || cause.change.is_some() => false,
             kind if kind.is_slow_member() => {
                 is_lost && cause.overlaps(heard - election, heard + election)
@@ -151,15 +157,15 @@ impl LeaderLoss<'_> {
             .filter(|(_, cause)| explains(cause));
         // Prefer a process exit to an earlier slow disk, and the first exit to later ones.
         let (index, _) =
-            causes.min_by_key(|(_, cause)| (cause.what.is_slow_member(), cause.from))?;
+            causes.min_by_key(|(_, cause)| (cause.kind.is_slow_member(), cause.from))?;
         let mut cause = found.remove(index);
         let is_next = self
             .next_leadership
             .is_some_and(|next| next.term == old.term + 1);
         // The leaderless period starts with its cause, or at the last contact with the leader.
-        let since = match &cause.what {
+        let since = match &cause.kind {
             kind if kind.is_slow_member() => Some(cause.from.max(heard)),
-            FindingKind::CutOff { .. } if is_seen => {
+            FindingKind::Partitioned { .. } if is_seen => {
                 cause.from_latest = cause.from_latest.min(heard);
                 cause.from = cause.from.min(heard);
                 Some(cause.from_latest)
@@ -191,7 +197,7 @@ impl LeaderLoss<'_> {
         match (self.first_line_after_pause(heard), step_down) {
             (Some(woke), _) => {
                 cause = cause.with_until(woke.at).with_lines([woke]);
-                cause.what = FindingKind::Paused;
+                cause.kind = FindingKind::Paused;
             }
             (_, Some((LogEvent::StepsDown, at))) => cause.until = Some(at),
             // No leader was elected in the higher term, so the old leader wasn't merely late to hear of its successor.

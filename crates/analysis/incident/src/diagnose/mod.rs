@@ -53,15 +53,15 @@ pub fn collect_findings(evidence: &IndexedLogs<'_>) -> (Vec<Finding>, Option<Lin
 fn is_cause_of(cause: &Finding, finding: &Finding, election: i64) -> bool {
     let (from, until) = (finding.from, finding.until.unwrap_or(finding.from));
     let is_same = || cause.members.iter().any(|m| finding.members.contains(m));
-    let holds_up = cause.what.is_member_outage() || cause.what.is_slow_member();
-    match finding.what {
+    let holds_up = cause.kind.is_member_outage() || cause.kind.is_slow_member();
+    match finding.kind {
         FindingKind::LostContact => {
             holds_up && cause.overlaps(from - election, until + SECOND) && is_same()
         }
         // Every request waits for the leader's disk, or for a new leader to be elected.
         FindingKind::SlowRequests { .. } if finding.caught_up.is_none() => {
             let (from, until) = (from - 5 * SECOND, from + 5 * SECOND);
-            let is_alone = cause.what == FindingKind::LeaderLost && cause.change.is_none();
+            let is_alone = cause.kind == FindingKind::LeaderLost && cause.change.is_none();
             let spans_change = |change: LeaderChange| cause.from <= until && change.at >= from;
             (holds_up || is_alone) && cause.overlaps(from, until)
                 || cause.change.is_some_and(spans_change)
@@ -73,7 +73,7 @@ fn is_cause_of(cause: &Finding, finding: &Finding, election: i64) -> bool {
 /// Returns findings for the members whose logs begin with etcd's startup. A majority starting together is reported as
 /// one cluster start, whose first election is normal. Other starts are reported as restarts with an unknown cause.
 fn find_starts(evidence: &IndexedLogs<'_>, found: &[Finding]) -> Vec<Finding> {
-    let mut boot = Finding::new(FindingKind::Began, Vec::new(), evidence.from);
+    let mut boot = Finding::new(FindingKind::ClusterStarted, Vec::new(), evidence.from);
     let mut starts: Vec<Finding> = Vec::new();
     for (member, processes) in evidence.processes.iter().enumerate() {
         let is_plain_start = |it: &&ProcessLog<'_>| it.has_start && it.forced_line().is_none();
@@ -81,15 +81,15 @@ fn find_starts(evidence: &IndexedLogs<'_>, found: &[Finding]) -> Vec<Finding> {
             continue;
         };
         let (at, near) = (process.first().at, 30 * SECOND);
-        let restart = Finding::new(FindingKind::Gone(PeerError::Other), vec![member], at);
+        let restart = Finding::new(FindingKind::Exited(PeerError::Other), vec![member], at);
         let restart = restart.with_until(at).with_lines([process.first()]);
-        let is_added = |f: &Finding| f.what == FindingKind::Added && f.members == [member];
+        let is_added = |f: &Finding| f.kind == FindingKind::Added && f.members == [member];
         if at - evidence.from < 2 * near && !found.iter().any(is_added) {
             boot.merge(restart.clone());
         }
         let had_data = process.find(|event| matches!(event, LogEvent::Restarts { index: 1.. }));
         let is_known = |f: &Finding| {
-            f.what.is_member_outage() && f.affects_during(member, at - near, at + near)
+            f.kind.is_member_outage() && f.affects_during(member, at - near, at + near)
         };
         if had_data.is_some() && !found.iter().any(is_known) {
             starts.push(restart);
@@ -104,8 +104,8 @@ fn find_starts(evidence: &IndexedLogs<'_>, found: &[Finding]) -> Vec<Finding> {
             before: first.leader,
             next: Some(first.leader),
             at: first.from,
-            without: 0,
-            in_order: true,
+            leaderless_us: 0,
+            graceful: true,
         });
         starts.retain(|restart| !boot.members.contains(&restart.members[0]));
         starts.push(boot);

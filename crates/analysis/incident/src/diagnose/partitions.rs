@@ -121,7 +121,7 @@ fn partition_finding(
         }
     }
     let contact = contacts.into_iter().min_by_key(|line| line.at);
-    let (until, heard) = (contact.map(|line| line.at), contact.is_some());
+    let (until, reconnected) = (contact.map(|line| line.at), contact.is_some());
     finding = finding.with_until(until).with_lines(contact);
     // If the member finds the leader again almost immediately, the outage was too short to diagnose.
     if others.is_empty() || until.unwrap_or(last) - noticed < election / 2 {
@@ -145,7 +145,10 @@ fn partition_finding(
     if already_running.is_some_and(|process| noticed - process.first().at < 2 * election) {
         finding.from = evidence.from;
     }
-    finding.what = FindingKind::CutOff { others, heard };
+    finding.kind = FindingKind::Partitioned {
+        others,
+        reconnected,
+    };
     finding.with_end(back, earliest).with_lines(failed.copied())
 }
 
@@ -221,7 +224,7 @@ fn failed_dials<'a>(
         if overlaps && (is(side, other) || is(other, side)) {
             let mut lines = episode.lines.clone();
             lines.retain(|line| {
-                peer_error(line) == PeerError::Silent && (from..=to).contains(&line.at)
+                peer_error(line) == PeerError::Timeout && (from..=to).contains(&line.at)
             });
             // One dial logs several lines.
             lines.dedup_by_key(|line| line.at / SECOND);
@@ -245,7 +248,7 @@ pub fn infer_from_ignored_votes(
         let mut both = votes.observers.iter().chain([&member]);
         let precedes = |at: Timestamp| (other.from..=at + SECOND).contains(&votes.from);
         other.change.is_some_and(|change| precedes(change.at))
-            || other.what.is_member_outage()
+            || other.kind.is_member_outage()
                 && both.any(|of| other.affects_during(*of, from, votes.from))
     };
     let leader = evidence.leader_at(votes.from);
@@ -257,8 +260,11 @@ pub fn infer_from_ignored_votes(
         // A leader that requests votes has already stepped down.
         Some(leader) if leader == member => FindingKind::LeaderLost,
         Some(leader) if is_long && !votes.observers.contains(&leader) => {
-            let (others, heard) = (vec![leader], true);
-            FindingKind::CutOff { others, heard }
+            let (others, reconnected) = (vec![leader], true);
+            FindingKind::Partitioned {
+                others,
+                reconnected,
+            }
         }
         _ => FindingKind::LostContact,
     };

@@ -30,7 +30,7 @@ pub fn find_exits(evidence: &IndexedLogs<'_>) -> Vec<Finding> {
                 if !may_begin_in_shutdown(evidence, process) {
                     return Some(kill);
                 }
-                let restart = FindingKind::Gone(PeerError::Other);
+                let restart = FindingKind::Exited(PeerError::Other);
                 Some(Finding::new(restart, vec![member], back?.at).with_lines(back))
             });
             let Some(mut finding) = finding else {
@@ -40,11 +40,11 @@ pub fn find_exits(evidence: &IndexedLogs<'_>) -> Vec<Finding> {
             finding.caught_up = next.and_then(|next| snapshot_catch_up(evidence, next));
             // Report a crash loop (repeated failed starts with the same error) as one finding.
             if let Some(last) = found.last_mut().filter(|_| process.ready_at().is_none())
-                && let FindingKind::Failed { words: again, .. } = &finding.what
-                && let FindingKind::Failed { words, times } = &mut last.what
-                && (words == again && last.members == [member])
+                && let FindingKind::Failed { message: again, .. } = &finding.kind
+                && let FindingKind::Failed { message, count } = &mut last.kind
+                && (message == again && last.members == [member])
             {
-                *times += 1;
+                *count += 1;
                 (last.until, last.caught_up) = (finding.until, finding.caught_up);
                 continue;
             }
@@ -116,12 +116,12 @@ fn exit_line<'a>(process: &ProcessLog<'a>) -> &'a Record {
 }
 
 fn classify_exit(evidence: &IndexedLogs<'_>, reason: &Record) -> FindingKind {
-    let (words, signal) = (evidence.message_text(reason), String::new());
-    let is_clean = reason.event == LogEvent::Stopped || words.contains("status=0/");
+    let (message, signal) = (evidence.message_text(reason), String::new());
+    let is_clean = reason.event == LogEvent::Stopped || message.contains("status=0/");
     match reason.event {
-        LogEvent::ToldToStop(_) => FindingKind::Stopped { signal: words },
+        LogEvent::ToldToStop(_) => FindingKind::Stopped { signal: message },
         _ if is_clean => FindingKind::Stopped { signal },
-        _ => FindingKind::Failed { words, times: 1 },
+        _ => FindingKind::Failed { message, count: 1 },
     }
 }
 
@@ -150,7 +150,7 @@ fn infer_kill(
             broken.push(*line);
             // Connections are refused for as long as the process is down, so that doesn't date the exit.
             is_time_known |= peer_error(line) < PeerError::Refused;
-            is_graceful |= peer_error(line) == PeerError::Left;
+            is_graceful |= peer_error(line) == PeerError::Closed;
         } else if episode.observers == [member] && (0..=SECOND).contains(&since) {
             lost.extend(episode.subject_member);
         }

@@ -18,10 +18,10 @@ impl<'a> DowntimeTable<'a> {
     /// its first elections got no response.
     pub fn new(evidence: &'a IndexedLogs<'a>, found: &[Finding], min_us: i64) -> DowntimeTable<'a> {
         let mut spans = Vec::new();
-        for cause in found.iter().filter(|f| f.what != FindingKind::Removed) {
+        for cause in found.iter().filter(|f| f.kind != FindingKind::Removed) {
             // A refused connection means that the process isn't running.
-            let is_down = cause.what.is_member_outage()
-                || matches!(cause.what, FindingKind::Unreachable { why, .. } if why == PeerError::Refused);
+            let is_down = cause.kind.is_member_outage()
+                || matches!(cause.kind, FindingKind::Unreachable { error, .. } if error == PeerError::Refused);
             let end = cause.earliest_end();
             let end = end.or_else(|| observed_until(evidence, found, cause));
             let time = cause.from_latest..end.unwrap_or(Timestamp::MAX);
@@ -72,7 +72,7 @@ fn observed_until(
     let mut end = None;
     for member in evidence.member_indices().filter(is_observer) {
         let last = evidence.logs[member].records.last()?.at;
-        let mut outages = found.iter().filter(|it| it.what.is_member_outage());
+        let mut outages = found.iter().filter(|it| it.kind.is_member_outage());
         // The log ends because its member is down too.
         if outages.any(|it| it.affects_during(member, last, Timestamp::MAX)) {
             return None;
@@ -103,7 +103,7 @@ pub fn find_quorum_losses(evidence: &IndexedLogs<'_>, found: &[Finding]) -> Vec<
         end = until.unwrap_or(Timestamp::MAX);
         let middle = from.midpoint(end.min(evidence.to));
         let missing = |is_meant: fn(&FindingKind) -> bool| -> Vec<usize> {
-            let causes = found.iter().filter(|f| is_meant(&f.what));
+            let causes = found.iter().filter(|f| is_meant(&f.kind));
             let is_missing = |member: &usize| {
                 causes
                     .clone()
@@ -128,7 +128,7 @@ pub fn find_quorum_losses(evidence: &IndexedLogs<'_>, found: &[Finding]) -> Vec<
             );
         }
         if middle - from >= SECOND / 2 {
-            let finding = Finding::new(FindingKind::NoMajority, members, from).with_until(until);
+            let finding = Finding::new(FindingKind::QuorumLost, members, from).with_until(until);
             losses.push(finding.with_lines(downtime.absent_members_at(from).1));
         }
     }
@@ -144,17 +144,18 @@ pub fn infer_leaderless(
     let (from, until) = (episode.from, episode.earliest_end());
     let rounds = 3 * evidence.election_timeout_us;
     let is_short = until - from < rounds;
-    let explains = |other: &Finding| match &other.what {
-        FindingKind::NoMajority => {
+    let explains = |other: &Finding| match &other.kind {
+        FindingKind::QuorumLost => {
             other.from <= from + rounds && other.overlaps(until - rounds, until)
         }
-        FindingKind::CutOff { .. } | FindingKind::LostContact | FindingKind::Paused
+        FindingKind::Partitioned { .. } | FindingKind::LostContact | FindingKind::Paused
             if other.affects_during(episode.observers[0], from - SECOND, until) =>
         {
             true
         }
         _ => other.change.is_some_and(|change| {
-            let covers = change.without >= 0 && change.at - change.without <= from + rounds;
+            let covers =
+                change.leaderless_us >= 0 && change.at - change.leaderless_us <= from + rounds;
             (from - SECOND..=until + SECOND).contains(&change.at)
                 && (covers || is_short && change.next.is_some())
         }),

@@ -29,24 +29,24 @@ fn to_finding(evidence: &IndexedLogs<'_>, episode: &Episode<'_>) -> Option<Findi
     let is_once = of(SlowOp::Heartbeat).all(|line| line.at - first < SECOND / 20);
     // etcd logs every fsync that takes longer than a second.
     let is_long = late > SECOND + SECOND / 5;
-    let (sure, times) = (sync > 0, episode.lines.len() as u32);
+    let (measured, count) = (sync > 0, episode.lines.len() as u32);
     let longest = [sync, late, write, read].into_iter().find(|us| *us > 0);
     let (longest, missed_tick) = (longest.unwrap_or(0), of(SlowOp::Tick).count() > 0);
     let (kind, matters) = match () {
-        () if sure => (FindingKind::SlowDisk { longest, sure }, true),
+        () if measured => (FindingKind::SlowDisk { longest, measured }, true),
         () if is_long && is_once => (FindingKind::Paused, true),
         () if late == 0 && missed_tick => (FindingKind::Starved { longest: 0 }, true),
         () if late > 0 => {
             // A slightly late heartbeat is harmless.
             let matters = late * 10 >= evidence.election_timeout_us * 3;
-            (FindingKind::SlowDisk { longest, sure }, matters)
+            (FindingKind::SlowDisk { longest, measured }, matters)
         }
         // An occasional slow read is harmless, and slow requests are expected while there is no leader.
         () => {
             let member = episode.observers[0];
             let waits = evidence.was_leaderless(member, from - SECOND, episode.last_seen);
-            let matters = !waits && (read == 0 || times >= 3 || read >= SECOND);
-            (FindingKind::SlowRequests { longest, times }, matters)
+            let matters = !waits && (read == 0 || count >= 3 || read >= SECOND);
+            (FindingKind::SlowRequests { longest, count }, matters)
         }
     };
     let finding = Finding::new(kind, episode.observers.clone(), from).with_until(episode.last_seen);

@@ -35,8 +35,8 @@ pub fn find_unreachable(evidence: &IndexedLogs<'_>, found: &[Finding]) -> Vec<Fi
         // If the same observers lost several members at the same time, report one finding.
         let end = |new: &Finding| new.until.unwrap_or(Timestamp::MAX / 2);
         let same = findings.iter_mut().find(|known| {
-            matches!(known.what, FindingKind::Unreachable { .. })
-                && (known.what == new.what && !known.members.contains(&member))
+            matches!(known.kind, FindingKind::Unreachable { .. })
+                && (known.kind == new.kind && !known.members.contains(&member))
                 && (new.from - known.from).max((end(known) - end(&new)).abs()) < LOG_REPEAT_US
         });
         match same {
@@ -61,7 +61,7 @@ fn is_explained(
 ) -> bool {
     let happened = |to: usize, cause: &Finding| {
         // The most by which the cause may appear to start after the connection failure.
-        let later = match cause.what {
+        let later = match cause.kind {
             // A graceful shutdown closes connections before it ends, but explains no failure before its signal.
             FindingKind::Stopped { .. } => {
                 let process = evidence.process_at(to, cause.from);
@@ -71,14 +71,14 @@ fn is_explained(
                 let unlogged = MAX_ERROR_LOG_DELAY_US * i64::from(to == member);
                 SECOND + signal.map_or(unlogged, |signal| cause.from - signal.at)
             }
-            FindingKind::Foreign if to == member => MAX_ERROR_LOG_DELAY_US,
+            FindingKind::ClusterIdMismatch if to == member => MAX_ERROR_LOG_DELAY_US,
             FindingKind::Failed { .. } => SECOND,
             FindingKind::Certificate { .. } if episode.first_error() == PeerError::Certificate => 0,
             // A refused connection is the peer's doing, whatever happened to the observer's contact with the leader.
             FindingKind::LostContact if episode.first_error() == PeerError::Refused => {
                 return false;
             }
-            _ if cause.what == FindingKind::LostContact || cause.what.is_member_outage() => {
+            _ if cause.kind == FindingKind::LostContact || cause.kind.is_member_outage() => {
                 SECOND * i64::from(to == member)
             }
             _ => return false,
@@ -94,7 +94,7 @@ fn is_explained(
 }
 
 fn to_finding(evidence: &IndexedLogs<'_>, member: usize, episode: &Episode<'_>) -> Finding {
-    let (from, why) = (episode.from, episode.first_error());
+    let (from, error) = (episode.from, episode.first_error());
     // The process has exited if its connections broke, and it then stayed silent for a while. A proxy or firewall can
     // break a connection too, so a single observer needs a second sign.
     let was_refused = episode
@@ -109,16 +109,20 @@ fn to_finding(evidence: &IndexedLogs<'_>, member: usize, episode: &Episode<'_>) 
     };
     let is_confirmed =
         was_refused || episode.observers.len() > 1 || evidence.leaderships.iter().any(is_deposed);
-    let broke = why < PeerError::Refused && is_confirmed;
+    let broke = error < PeerError::Refused && is_confirmed;
     let heard = evidence.first_heard_after(member, from + SECOND / 2);
     let end = episode.recovery_line.map(|end| end.at);
     let is_silent = heard.is_none_or(|heard| end.is_some_and(|end| heard >= end));
     let is_gone = broke && is_silent && end.unwrap_or(episode.observed_until) - from >= SECOND;
     if is_gone && evidence.process_at(member, from).is_none() {
-        return Finding::from_episode(FindingKind::Gone(why), vec![member], episode);
+        return Finding::from_episode(FindingKind::Exited(error), vec![member], episode);
     }
     let by = episode.observers.clone();
-    Finding::from_episode(FindingKind::Unreachable { by, why }, vec![member], episode)
+    Finding::from_episode(
+        FindingKind::Unreachable { by, error },
+        vec![member],
+        episode,
+    )
 }
 
 /// Infers that `member`'s process was paused: it neither responded nor logged anything, and later continued. A running
@@ -144,7 +148,7 @@ fn infer_pause(
         .with_end(Some(end), earliest);
     // A connection times out after five seconds.
     finding.from = (episode.from - LOG_REPEAT_US).max(before.at);
-    let timed_out = episode.first_error() == PeerError::Silent;
+    let timed_out = episode.first_error() == PeerError::Timeout;
     let has_resumed = process.runs_until(woke.at) && evidence.has_info_lines(member);
     (is_silent && timed_out && has_resumed).then(|| finding.with_lines([woke]))
 }

@@ -23,24 +23,26 @@ impl Describer<'_> {
         let (count, has_ended) = (finding.members.len(), finding.until.is_some());
         let have_logs = self.have_logs(&finding.members);
         let needs_others = finding.is_unexplained_leader_loss() && !self.have_logs(&all);
-        Some(match &finding.what {
+        Some(match &finding.kind {
             FindingKind::Killed => key!("incident.next-killed"),
-            FindingKind::Began if finding.is_forced_new_cluster() => key!("incident.next-forced"),
+            FindingKind::ClusterStarted if finding.is_forced_new_cluster() => {
+                key!("incident.next-forced")
+            }
             FindingKind::SlowRequests { .. } if finding.caught_up.is_some() => {
                 key!("incident.next-snapshot")
             }
-            FindingKind::Failed { words, .. } => {
-                let (_, next, removes_member) = diagnose_error(words)?;
+            FindingKind::Failed { message, .. } => {
+                let (_, next, removes_member) = diagnose_error(message)?;
                 (!removes_member || !self.has_recovered(finding)).then_some(next)?
             }
-            FindingKind::NoMajority if count == 0 => key!("incident.next-who"),
-            FindingKind::NoMajority if !has_ended => key!("incident.next-majority"),
-            FindingKind::Gone(_) if have_logs => key!("incident.next-log-before"),
+            FindingKind::QuorumLost if count == 0 => key!("incident.next-who"),
+            FindingKind::QuorumLost if !has_ended => key!("incident.next-majority"),
+            FindingKind::Exited(_) if have_logs => key!("incident.next-log-before"),
             FindingKind::LeaderLost if finding.change.is_none() => key!("incident.next-leader"),
             FindingKind::LeaderLost if count > 1 => key!("incident.next-pre-vote"),
             FindingKind::LeaderLost if has_ended => key!("incident.next-stepped-down"),
             FindingKind::LeaderLost if needs_others => key!("incident.next-others"),
-            FindingKind::Gone(_) | FindingKind::LeaderLost if !have_logs => {
+            FindingKind::Exited(_) | FindingKind::LeaderLost if !have_logs => {
                 key!("incident.next-log")
             }
             FindingKind::LeaderLost => key!("incident.next-unknown"),
@@ -51,33 +53,33 @@ impl Describer<'_> {
                     _ => key!("incident.next-timeouts"),
                 }
             }
-            FindingKind::SlowRequests { times: 5.., .. } if self.is_only_slow_member(finding) => {
+            FindingKind::SlowRequests { count: 5.., .. } if self.is_only_slow_member(finding) => {
                 key!("incident.next-slow")
             }
             FindingKind::Paused => key!("incident.next-paused"),
-            FindingKind::CutOff { .. } => key!("incident.next-cut-off"),
-            FindingKind::SlowDisk { sure: true, .. } => key!("incident.next-disk"),
+            FindingKind::Partitioned { .. } => key!("incident.next-cut-off"),
+            FindingKind::SlowDisk { measured: true, .. } => key!("incident.next-disk"),
             FindingKind::SlowDisk { .. } | FindingKind::Starved { .. } => {
                 key!("incident.next-processor")
             }
             FindingKind::NoSpace => key!("incident.next-space"),
             // The alarm names the members that differ from the leader, but the leader itself may be the corrupt one.
             FindingKind::Corrupt => key!("incident.next-corrupt"),
-            FindingKind::Foreign => key!("incident.next-foreign"),
-            FindingKind::Certificate { why, .. } => match classify_tls_error(why) {
+            FindingKind::ClusterIdMismatch => key!("incident.next-foreign"),
+            FindingKind::Certificate { error, .. } => match classify_tls_error(error) {
                 TlsFailure::BadPeerCertificate => {
-                    explain_warning(why).unwrap_or(key!("incident.next-certificate"))
+                    explain_warning(error).unwrap_or(key!("incident.next-certificate"))
                 }
                 TlsFailure::RejectedByPeer => key!("incident.next-certificate-remote"),
                 TlsFailure::NoTls => key!("incident.next-no-tls"),
             },
-            FindingKind::Unreachable { by, why } => match why {
+            FindingKind::Unreachable { by, error } => match error {
                 PeerError::Certificate => key!("incident.next-certificate"),
                 PeerError::Refused => key!("incident.next-refused"),
                 _ if by.len() == 1 && count > 1 => key!("incident.next-peers"),
                 _ => key!("incident.next-peer"),
             },
-            FindingKind::ClockWrong { .. } => key!("incident.next-clock"),
+            FindingKind::ClockSkew { .. } => key!("incident.next-clock"),
             _ => return None,
         })
     }
@@ -104,7 +106,7 @@ impl Describer<'_> {
     fn is_only_slow_member(&self, finding: &Finding) -> bool {
         let all: Vec<usize> = (0..self.incident.members.len()).collect();
         let mut others = self.incident.findings.iter().filter(|other| {
-            other.what.is_latency()
+            other.kind.is_latency()
                 && other.members != finding.members
                 && other.overlaps(finding.from, finding.until.unwrap_or(finding.from))
         });

@@ -26,8 +26,8 @@ pub(super) fn classify_tls_error(why: &str) -> TlsFailure {
 pub(super) fn start_time_key(finding: &Finding, logs_start: Timestamp) -> Key {
     let is_vague = finding.has_vague_start();
     let may_be_older = is_vague || finding.from <= logs_start;
-    match finding.what {
-        FindingKind::CutOff { .. } if may_be_older => key!("incident.when-by"),
+    match finding.kind {
+        FindingKind::Partitioned { .. } if may_be_older => key!("incident.when-by"),
         _ if is_vague => key!("incident.when-between"),
         FindingKind::LeaderLost if finding.is_unexplained_leader_loss() => key!("incident.when-by"),
         _ => key!("incident.when"),
@@ -50,29 +50,31 @@ pub(super) fn duration_key(finding: &Finding) -> Key {
 /// `is_own_account` is whether only the old leader logged the start of a leader change.
 pub(super) fn headline_key(finding: &Finding, members: usize, is_own_account: bool) -> Key {
     let (is_unsure, count) = (finding.has_vague_start(), finding.members.len());
-    match &finding.what {
+    match &finding.kind {
         FindingKind::Corrupt if count == 0 => key!("incident.corrupt-unknown"),
         FindingKind::Corrupt => key!("incident.corrupt"),
-        FindingKind::NoMajority => key!("incident.no-majority"),
+        FindingKind::QuorumLost => key!("incident.no-majority"),
         FindingKind::NoSpace => key!("incident.no-space"),
         FindingKind::Killed if count > 1 && !is_unsure => key!("incident.killed-together"),
         FindingKind::Killed if is_unsure => key!("incident.killed-between"),
         FindingKind::Killed => key!("incident.killed"),
-        FindingKind::Failed { words, .. } => diagnose_error(words)
+        FindingKind::Failed { message, .. } => diagnose_error(message)
             .and_then(|(key, ..)| key)
             .unwrap_or(key!("incident.failed")),
-        FindingKind::Gone(PeerError::Other) => key!("incident.gone-before"),
-        FindingKind::Gone(PeerError::Left) => key!("incident.gone-left"),
-        FindingKind::Gone(PeerError::Ended | PeerError::Refused) => key!("incident.gone-ended"),
-        FindingKind::Gone(_) => key!("incident.gone-silent"),
+        FindingKind::Exited(PeerError::Other) => key!("incident.gone-before"),
+        FindingKind::Exited(PeerError::Closed) => key!("incident.gone-left"),
+        FindingKind::Exited(PeerError::ConnectionReset | PeerError::Refused) => {
+            key!("incident.gone-ended")
+        }
+        FindingKind::Exited(_) => key!("incident.gone-silent"),
         FindingKind::Paused if is_unsure => key!("incident.paused-between"),
         FindingKind::Paused => key!("incident.paused"),
-        FindingKind::CutOff { others, .. } if count + others.len() < members => {
+        FindingKind::Partitioned { others, .. } if count + others.len() < members => {
             key!("incident.cut-between")
         }
-        FindingKind::CutOff { .. } => key!("incident.cut-off"),
+        FindingKind::Partitioned { .. } => key!("incident.cut-off"),
         FindingKind::LostContact => key!("incident.lost-contact"),
-        FindingKind::SlowDisk { sure: true, .. } => key!("incident.slow-disk"),
+        FindingKind::SlowDisk { measured: true, .. } => key!("incident.slow-disk"),
         FindingKind::SlowDisk { .. } => key!("incident.slow-disk-likely"),
         FindingKind::Starved { longest: 0 } => key!("incident.starved"),
         FindingKind::Starved { .. } => key!("incident.starved-for"),
@@ -87,9 +89,9 @@ pub(super) fn headline_key(finding: &Finding, members: usize, is_own_account: bo
             Some(change) if change.next == Some(change.before) => key!("incident.elected-again"),
             Some(_) => key!("incident.lead-went"),
         },
-        FindingKind::Foreign if count > 1 => key!("incident.foreign-both"),
-        FindingKind::Foreign => key!("incident.foreign"),
-        FindingKind::Certificate { why, .. } => match classify_tls_error(why) {
+        FindingKind::ClusterIdMismatch if count > 1 => key!("incident.foreign-both"),
+        FindingKind::ClusterIdMismatch => key!("incident.foreign"),
+        FindingKind::Certificate { error, .. } => match classify_tls_error(error) {
             TlsFailure::BadPeerCertificate => key!("incident.certificate"),
             TlsFailure::RejectedByPeer => key!("incident.certificate-remote"),
             TlsFailure::NoTls => key!("incident.no-tls"),
@@ -97,18 +99,18 @@ pub(super) fn headline_key(finding: &Finding, members: usize, is_own_account: bo
         FindingKind::Unreachable { .. } => key!("incident.unreachable"),
         FindingKind::Stopped { signal } if signal.is_empty() => key!("incident.stopped"),
         FindingKind::Stopped { .. } => key!("incident.stopped-by"),
-        FindingKind::Moved { .. } => key!("incident.moved"),
+        FindingKind::LeadershipTransfer { .. } => key!("incident.moved"),
         FindingKind::Removed => key!("incident.removed"),
         FindingKind::Added => key!("incident.added"),
         FindingKind::Defragmented { .. } => key!("incident.defragmented"),
         FindingKind::SlowRequests { longest: 0, .. } => key!("incident.stalled"),
-        FindingKind::SlowRequests { times: 1, .. } => key!("incident.slow-request"),
+        FindingKind::SlowRequests { count: 1, .. } => key!("incident.slow-request"),
         FindingKind::SlowRequests { .. } => key!("incident.slow-requests"),
-        FindingKind::ClockWrong { .. } if count > 1 => key!("incident.clocks-differ"),
-        FindingKind::ClockWrong { by: 1.. } => key!("incident.measured-ahead"),
-        FindingKind::ClockWrong { .. } => key!("incident.measured-behind"),
-        FindingKind::Began if finding.is_forced_new_cluster() => key!("incident.forced"),
-        FindingKind::Began => key!("incident.began"),
+        FindingKind::ClockSkew { .. } if count > 1 => key!("incident.clocks-differ"),
+        FindingKind::ClockSkew { by: 1.. } => key!("incident.measured-ahead"),
+        FindingKind::ClockSkew { .. } => key!("incident.measured-behind"),
+        FindingKind::ClusterStarted if finding.is_forced_new_cluster() => key!("incident.forced"),
+        FindingKind::ClusterStarted => key!("incident.began"),
     }
 }
 
@@ -117,12 +119,17 @@ pub(super) fn headline_key(finding: &Finding, members: usize, is_own_account: bo
 pub(super) fn heal_or_repeat_key(finding: &Finding) -> Option<Key> {
     let ends = finding.until.zip(finding.earliest_end());
     let uncertainty = ends.map(|(until, earliest)| until - earliest);
-    Some(match (&finding.what, uncertainty) {
-        (FindingKind::Failed { times: 2.., .. }, _) => key!("incident.failed-often"),
-        (FindingKind::CutOff { .. }, None) => key!("incident.cut-lasts"),
-        (FindingKind::CutOff { heard: false, .. }, _) => key!("incident.cut-unheard"),
-        (FindingKind::CutOff { .. }, Some(..SECOND)) => key!("incident.cut-back"),
-        (FindingKind::CutOff { .. }, _) => key!("incident.cut-back-between"),
+    Some(match (&finding.kind, uncertainty) {
+        (FindingKind::Failed { count: 2.., .. }, _) => key!("incident.failed-often"),
+        (FindingKind::Partitioned { .. }, None) => key!("incident.cut-lasts"),
+        (
+            FindingKind::Partitioned {
+                reconnected: false, ..
+            },
+            _,
+        ) => key!("incident.cut-unheard"),
+        (FindingKind::Partitioned { .. }, Some(..SECOND)) => key!("incident.cut-back"),
+        (FindingKind::Partitioned { .. }, _) => key!("incident.cut-back-between"),
         _ => return None,
     })
 }
@@ -131,12 +138,12 @@ pub(super) fn heal_or_repeat_key(finding: &Finding) -> Option<Key> {
 /// or were removed by force, or that a member needed a snapshot. Returns `None` if none of these applies.
 pub(super) fn quorum_or_catch_up_key(finding: &Finding, voters: usize) -> Option<Key> {
     let missing = finding.members.len();
-    Some(match (&finding.what, finding.caught_up.map(|up| up.from)) {
-        (FindingKind::NoMajority, _) if missing == 0 => return None,
-        (FindingKind::NoMajority, _) if voters == 2 => key!("incident.missing-of-two"),
-        (FindingKind::NoMajority, _) if 2 * missing < voters => key!("incident.missing-some"),
-        (FindingKind::NoMajority, _) => key!("incident.missing"),
-        (FindingKind::Began, _) if finding.is_forced_new_cluster() && missing > 1 => {
+    Some(match (&finding.kind, finding.caught_up.map(|up| up.from)) {
+        (FindingKind::QuorumLost, _) if missing == 0 => return None,
+        (FindingKind::QuorumLost, _) if voters == 2 => key!("incident.missing-of-two"),
+        (FindingKind::QuorumLost, _) if 2 * missing < voters => key!("incident.missing-some"),
+        (FindingKind::QuorumLost, _) => key!("incident.missing"),
+        (FindingKind::ClusterStarted, _) if finding.is_forced_new_cluster() && missing > 1 => {
             key!("incident.forced-removed")
         }
         (FindingKind::SlowRequests { .. }, Some(_)) => key!("incident.awaits-snapshot"),
@@ -149,9 +156,9 @@ pub(super) fn quorum_or_catch_up_key(finding: &Finding, voters: usize) -> Option
 /// Returns the localized reason why a peer was unreachable.
 pub(super) fn peer_error_text(why: PeerError) -> &'static str {
     tr(match why {
-        PeerError::Left | PeerError::Ended => key!("incident.trouble-ended"),
+        PeerError::Closed | PeerError::ConnectionReset => key!("incident.trouble-ended"),
         PeerError::Refused => key!("incident.trouble-refused"),
-        PeerError::Silent => key!("incident.trouble-silent"),
+        PeerError::Timeout => key!("incident.trouble-silent"),
         PeerError::NoSuchHost => key!("incident.trouble-name"),
         PeerError::Certificate => key!("incident.trouble-certificate"),
         PeerError::Stopping | PeerError::Other => key!("incident.trouble-other"),

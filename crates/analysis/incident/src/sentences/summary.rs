@@ -12,17 +12,13 @@ use quorum_words::{key, tr, tr_with};
 #[derive(Clone, PartialEq, Eq, Debug, Default)]
 pub struct IncidentSummary {
     /// A description of the members and time range that the logs cover.
-    #[doc(alias = "coverage")]
-    pub seen: String,
+    pub coverage: String,
     /// A sentence that says whether writes were available, and how long any outage lasted.
-    #[doc(alias = "availability")]
-    pub writes: String,
+    pub availability: String,
     /// The "no problems found" message, or empty if there were problems.
-    #[doc(alias = "no_problems")]
-    pub quiet: String,
+    pub no_problems: String,
     /// The count of unrecognized warnings, or empty if there are none. [`super::describe_warnings`] lists all warnings.
-    #[doc(alias = "unrecognized")]
-    pub unknown: String,
+    pub unrecognized: String,
 }
 
 pub fn summarize(incident: &Incident) -> IncidentSummary {
@@ -31,14 +27,15 @@ pub fn summarize(incident: &Incident) -> IncidentSummary {
     let unknown: u64 = unrecognized.iter().map(|(_, n)| u64::from(*n)).sum();
     let mut findings = incident.findings.iter();
     let observations = incident.observations();
-    let is_start =
-        |finding: &Finding| finding.what == FindingKind::Began && !finding.is_forced_new_cluster();
+    let is_start = |finding: &Finding| {
+        finding.kind == FindingKind::ClusterStarted && !finding.is_forced_new_cluster()
+    };
     let is_quiet = observations.is_clean() && observations.is_serving && findings.all(is_start);
     IncidentSummary {
-        seen: describer.describe_coverage(),
-        writes: describer.describe_availability(),
-        quiet: if is_quiet { tr!("incident.quiet") } else { "" }.to_owned(),
-        unknown: match unknown {
+        coverage: describer.describe_coverage(),
+        availability: describer.describe_availability(),
+        no_problems: if is_quiet { tr!("incident.quiet") } else { "" }.to_owned(),
+        unrecognized: match unknown {
             0 => String::new(),
             1 => tr!("incident.unknown-one").to_owned(),
             n => tr!("incident.unknown", n = n),
@@ -93,7 +90,7 @@ impl Describer<'_> {
             };
             let key = match outages.certain[..] {
                 [_] if max.is_none() && min < SECOND / 10 => key!("incident.writes-none-at"),
-                [_] if outages.lasts => key!("incident.writes-none-lasts"),
+                [_] if outages.is_ongoing => key!("incident.writes-none-lasts"),
                 [_] => key!("incident.writes-none"),
                 _ => key!("incident.writes-none-often"),
             };
@@ -101,7 +98,7 @@ impl Describer<'_> {
             return tr_with(key, &[("for", &length), ("at", &at), ("n", &n)]);
         }
         // A known term means that Raft's lines are present, so the loss of that leader would have been logged too.
-        let reigns = incident.reigns.iter().filter(|reign| reign.term > 0);
+        let reigns = incident.leaderships.iter().filter(|reign| reign.term > 0);
         let observations = incident.observations();
         let text = match (&outages.possible[..], reigns.clone().next(), max) {
             _ if let Some(line) = observations.contradiction => {
@@ -136,17 +133,17 @@ impl Describer<'_> {
             }
             _ => tr!("incident.writes-unknown").to_owned(),
         };
-        let blocks_clients = |finding: &&Finding| match finding.what {
+        let blocks_clients = |finding: &&Finding| match finding.kind {
             FindingKind::LeaderLost => {
                 finding.change.is_none() && !self.is_unfinished_election(finding)
             }
             FindingKind::LostContact
             | FindingKind::Defragmented { .. }
             | FindingKind::SlowRequests { longest: 0, .. } => true,
-            _ => finding.what.is_member_outage(),
+            _ => finding.kind.is_member_outage(),
         };
         let away = incident.findings.iter().filter(blocks_clients);
-        let was_slow = incident.findings.iter().any(|f| f.what.is_latency());
+        let was_slow = incident.findings.iter().any(|f| f.kind.is_latency());
         match &self.format_sorted_names(away.flat_map(|finding| finding.members.clone()))[..] {
             "" if was_slow => format!("{text} {}", tr!("incident.writes-slow")),
             "" => text,

@@ -68,7 +68,7 @@ impl Describer<'_> {
         let (incident, line) = (self.incident, group.line);
         let raw = incident.quoted_line(line).unwrap_or_default();
         let summary = summarize_message(raw, group.position);
-        let message = summary.map_or_else(|| raw.to_owned(), |summary| summary.words);
+        let message = summary.map_or_else(|| raw.to_owned(), |summary| summary.message);
         let times = group.times.map(|(from, to)| match to - from {
             ..stamp::SECOND => self.format_time(from),
             us => tr!(
@@ -93,17 +93,17 @@ impl Describer<'_> {
         );
         details.retain(|part| !part.is_empty());
         // A finding about the same error has the advice already.
-        let is_diagnosed = |finding: &Finding| match &finding.what {
-            FindingKind::Failed { words, .. } => {
+        let is_diagnosed = |finding: &Finding| match &finding.kind {
+            FindingKind::Failed { message: words, .. } => {
                 diagnose_error(words).is_some_and(|known| Some(known) == diagnose_error(&message))
                     || unit_name(&message).is_some() && finding.lines.contains(&line)
             }
-            FindingKind::Certificate { why, .. } => {
-                explain_warning(why) == explain_warning(&message)
+            FindingKind::Certificate { error, .. } => {
+                explain_warning(error) == explain_warning(&message)
             }
-            FindingKind::Foreign => message.contains("cluster ID mismatch"),
+            FindingKind::ClusterIdMismatch => message.contains("cluster ID mismatch"),
             FindingKind::NoSpace => explain_warning(&message) == Some(key!("incident.hint-space")),
-            FindingKind::Began | FindingKind::Removed => finding.lines.contains(&line),
+            FindingKind::ClusterStarted | FindingKind::Removed => finding.lines.contains(&line),
             _ => false,
         };
         let unit = unit_name(&message).unwrap_or_default();

@@ -66,16 +66,16 @@ pub fn contradicted_claims(incident: &Incident, lines: &[&str]) -> Vec<String> {
     };
     let has = |line: &str, all: &[&str]| all.iter().any(|part| line.contains(part));
     let answer = sentences::summarize(incident);
-    if answer.quiet.contains(CONTRADICTIONS[0].0) {
+    if answer.no_problems.contains(CONTRADICTIONS[0].0) {
         // During startup, the members have no leader and can't reach each other yet.
         let began = incident.findings.iter().find_map(|began| began.change);
         let counts =
             began.map_or(Timestamp::MIN, |began| began.at + SECOND)..incident.span.1 - 3 * SECOND;
-        deny(&answer.quiet, &|line| {
+        deny(&answer.no_problems, &|line| {
             has(line, CONTRADICTIONS[0].1)
                 && line_timestamp(line).is_none_or(|at| at >= counts.start)
         });
-        deny(&answer.quiet, &|line| {
+        deny(&answer.no_problems, &|line| {
             let is_warning =
                 has(line, &["\"level\":\"warn\"", " W | "]) && !has(line, &HARMLESS_WARNINGS);
             is_warning && line_timestamp(line).is_none_or(|at| counts.contains(&at))
@@ -147,7 +147,10 @@ pub fn true_outages(events: &[TruthEvent], elections: &[Timestamp]) -> Vec<(Time
 pub fn false_outage_claims(incident: &Incident, real: &[(Timestamp, Timestamp)]) -> Vec<String> {
     // Old etcd versions log with one-second resolution.
     const TOLERANCE_US: i64 = SECOND;
-    let (outages, summary) = (incident.outages(), sentences::summarize(incident).writes);
+    let (outages, summary) = (
+        incident.outages(),
+        sentences::summarize(incident).availability,
+    );
     let within = |(from, to): (Timestamp, Timestamp), (first, last): (Timestamp, Timestamp)| {
         first - TOLERANCE_US <= from && to <= last + TOLERANCE_US
     };
@@ -160,7 +163,7 @@ pub fn false_outage_claims(incident: &Incident, real: &[(Timestamp, Timestamp)])
     let (start, end) = incident.span;
     let seen = real.iter().map(|(from, to)| (*from, end.min(*to)));
     let mut seen = seen.filter(|(from, _)| (start..end - 3 * SECOND).contains(from));
-    let led = incident.reigns.first().map_or(0, |first| first.from);
+    let led = incident.leaderships.first().map_or(0, |first| first.from);
     if summary.contains("No write outage was detected")
         && seen.clone().any(|(_, to)| to > led + TOLERANCE_US)
     {

@@ -295,9 +295,9 @@ impl Console {
         while let Some(next) = pending {
             match next {
                 LineResult::Done(printed, _) => output.append(printed),
-                LineResult::Clear | LineResult::More => {}
+                LineResult::Clear | LineResult::Incomplete => {}
                 LineResult::Job(_) => self.shell.record_refusal(NO_JOB_CONTROL),
-                LineResult::Begun(process, reaction) => {
+                LineResult::Started(process, reaction) => {
                     let running = self.spawn(CommandRecord::default(), process, reaction);
                     self.foreground = Some(running);
                     self.dispatch_events();
@@ -396,7 +396,7 @@ impl Console {
         // The whole here-document is available at once, and standard input then stays open.
         let open = source.stdin.is_some();
         match self.shell.enter_with_input(&line, &input, open) {
-            LineResult::Begun(process, reaction) => {
+            LineResult::Started(process, reaction) => {
                 let running = self.spawn(record, process, reaction);
                 self.background.push((name.to_owned(), running));
                 self.dispatch_events();
@@ -416,7 +416,7 @@ impl Console {
                 self.background.push((name.to_owned(), running));
             }
             LineResult::Job(_) => self.shell.record_refusal(NO_JOB_CONTROL),
-            LineResult::Clear | LineResult::More => {}
+            LineResult::Clear | LineResult::Incomplete => {}
         }
         Ok(TranscriptItem::Command(header))
     }

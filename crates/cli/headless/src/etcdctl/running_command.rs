@@ -45,7 +45,7 @@ impl RunningCommand {
         shell.record_effects(&reaction);
         self.output.append(take(&mut reaction.output));
         let now = world.now();
-        self.wakes_at = reaction.sleeps.map(|us| now.after(us)).or(self.wakes_at);
+        self.wakes_at = reaction.sleep_us.map(|us| now.after(us)).or(self.wakes_at);
         for change in &mut reaction.changes {
             if let DataChange::Restore(restore) = change {
                 swap_cluster_token(&mut restore.token);
@@ -94,7 +94,7 @@ fn describe(error: &ActionError, world: &World) -> String {
 
 /// Stores a command's output and exit code in `record`. An interrupted command gets exit code 0.
 pub(super) fn record_output(record: &mut CommandRecord, output: &Output, code: u8) {
-    record.stdout = split_lines(&output.stream_text(Stream::Out));
-    record.stderr = split_lines(&output.stream_text(Stream::Err));
+    record.stdout = split_lines(&output.stream_text(Stream::Stdout));
+    record.stderr = split_lines(&output.stream_text(Stream::Stderr));
     record.exit_code = if was_interrupted(code) { 0 } else { code };
 }

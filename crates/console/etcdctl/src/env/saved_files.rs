@@ -24,11 +24,11 @@ enum StoredContent {
 impl Codec for SnapshotFile {
     fn code(&mut self, coder: &mut Coder<'_>) {
         self.hash = coder.number(self.hash.into()) as u32;
-        for number in [&mut self.revision, &mut self.keys, &mut self.size] {
+        for number in [&mut self.revision, &mut self.total_keys, &mut self.size] {
             number.code(coder);
         }
         self.content.code(coder);
-        self.hashed.code(coder);
+        self.has_checksum.code(coder);
     }
 }
 

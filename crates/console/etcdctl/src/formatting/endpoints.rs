@@ -88,7 +88,7 @@ impl Printer {
             Format::Fields => rows.iter().map(|row| write(row).fields_text).collect(),
             Format::Protobuf => return fail_unsupported(self.format),
         };
-        self.out.print(Stream::Out, &text);
+        self.out.print(Stream::Stdout, &text);
         Ok(())
     }
 

@@ -17,7 +17,7 @@ pub(crate) fn print_snapshot_status(
     let keys = if release.snapshot_status_counts_live_keys {
         file.live_keys()
     } else {
-        file.keys
+        file.total_keys
     };
     let mut columns = vec![
         ("hash", format!("{:x}", file.hash)),
@@ -70,7 +70,7 @@ fn print_row(
 ) -> Result<(), StopReason> {
     let (heading, cells): (Vec<&str>, Vec<String>) = columns.into_iter().unzip();
     if format == Format::Table {
-        out.print(Stream::Out, &table::render_wrapped(&heading, &[cells]));
+        out.print(Stream::Stdout, &table::render_wrapped(&heading, &[cells]));
         return Ok(());
     }
     print(

@@ -92,7 +92,7 @@ impl Printer {
                 "Is Learner",
             ];
             self.out
-                .print(Stream::Out, &table::render_wrapped(&HEADING, &rows));
+                .print(Stream::Stdout, &table::render_wrapped(&HEADING, &rows));
             return Ok(());
         }
         let text: String = rows.iter().map(|row| row.join(", ") + "\n").collect();

@@ -29,10 +29,10 @@ fn print(
     fill: impl FnOnce(&mut ResponseWriter),
 ) -> Result<(), StopReason> {
     match format {
-        Format::Simple => out.print(Stream::Out, text),
+        Format::Simple => out.print(Stream::Stdout, text),
         Format::Json | Format::Fields => {
             fill(&mut writer);
-            out.print(Stream::Out, &writer.finish(format));
+            out.print(Stream::Stdout, &writer.finish(format));
         }
         Format::Table | Format::Protobuf => return fail_unsupported(format),
     }

@@ -101,7 +101,7 @@ pub(crate) fn run(args: &[String], env: &Env, out: &mut Output) -> Result<(), St
             let texts = pods
                 .iter()
                 .map(|it| describe(&it.name, &it.node, &it.pod.definition, it.is_running));
-            out.print(Stream::Out, &texts.collect::<Vec<_>>().join("\n\n"));
+            out.print(Stream::Stdout, &texts.collect::<Vec<_>>().join("\n\n"));
         }
         ("get", None | Some("wide"), _) => print_list(&pods, &options, out),
         ("get", Some("name"), _) => pods
@@ -110,7 +110,7 @@ pub(crate) fn run(args: &[String], env: &Env, out: &mut Output) -> Result<(), St
         ("get", Some("yaml"), [pod]) => {
             let name = format!("\n  name: {}\n", pod.name);
             out.print(
-                Stream::Out,
+                Stream::Stdout,
                 &pod.manifest.replacen("\n  name: etcd\n", &name, 1),
             );
         }
@@ -166,7 +166,7 @@ fn print_list(pods: &[MirrorPod], options: &ParsedArgs<'_>, out: &mut Output) {
         &mut table,
     );
     for line in table
-        .stream_text(Stream::Out)
+        .stream_text(Stream::Stdout)
         .lines()
         .skip(usize::from(options.has('H')))
     {

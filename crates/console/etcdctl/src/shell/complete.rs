@@ -12,16 +12,14 @@ use quorum_shell::filter::FILTER_NAMES;
 #[derive(Clone, Default, PartialEq, Eq, Debug)]
 pub struct Completion {
     /// The byte offset in the line at which the word being completed starts.
-    #[doc(alias = "start")]
-    pub from: usize,
+    pub start: usize,
     /// The completion candidates, sorted.
-    #[doc(alias = "candidates")]
-    pub words: Vec<String>,
+    pub candidates: Vec<String>,
 }
 
 impl Completion {
     pub fn common_prefix(&self) -> &str {
-        let Some((first, others)) = self.words.split_first() else {
+        let Some((first, others)) = self.candidates.split_first() else {
             return "";
         };
         let shared = |word: &String| -> usize {
@@ -36,8 +34,11 @@ impl Completion {
 
 pub(super) fn complete(release: &Release, line: &str, keys: &[String]) -> Completion {
     let last = line.rsplit(char::is_whitespace).next().unwrap_or_default();
-    let from = line.len() - last.len();
-    let mut before: Vec<String> = line[..from].split_whitespace().map(str::to_owned).collect();
+    let start = line.len() - last.len();
+    let mut before: Vec<String> = line[..start]
+        .split_whitespace()
+        .map(str::to_owned)
+        .collect();
     before.drain(..super::count_assignments(&before));
     let is_engine =
         |words: &[String]| matches!(words, [name, ..] if CONTAINER_CLIS.contains(&&name[..]));
@@ -47,10 +48,10 @@ pub(super) fn complete(release: &Release, line: &str, keys: &[String]) -> Comple
     {
         before.drain(..inner);
     }
-    let mut words: Vec<String> = Vec::new();
+    let mut candidates: Vec<String> = Vec::new();
     if before.last().is_some_and(|word| word == "|") {
         let readers = FILTER_NAMES.iter().chain(&["etcdctl", "tee", "xargs"]);
-        words.extend(readers.map(|name| (*name).to_owned()));
+        candidates.extend(readers.map(|name| (*name).to_owned()));
     } else if is_engine(&before) {
         let next: &[&str] = match args_after_exec(&before[1..]) {
             None if before.len() == 1 => &["exec", "ps"],
@@ -58,9 +59,9 @@ pub(super) fn complete(release: &Release, line: &str, keys: &[String]) -> Comple
             Some(rest) if rest.iter().all(|word| word.starts_with('-')) => &["etcd"],
             Some(_) => &["etcdctl", "etcdutl"],
         };
-        words.extend(next.iter().map(|name| (*name).to_owned()));
+        candidates.extend(next.iter().map(|name| (*name).to_owned()));
     } else if before.is_empty() {
-        words.extend(COMMAND_NAMES.iter().map(|name| (*name).to_owned()));
+        candidates.extend(COMMAND_NAMES.iter().map(|name| (*name).to_owned()));
     } else if is_etcd_tool(&before[0]) {
         let is_etcdctl = before[0] == "etcdctl";
         let root = if is_etcdctl {
@@ -72,19 +73,19 @@ pub(super) fn complete(release: &Release, line: &str, keys: &[String]) -> Comple
         let commands = subcommands(release, &path);
         if last.starts_with('-') {
             let flags = all_flags(release, &path).into_iter();
-            words.extend(flags.map(|flag| format!("--{}", flag.name)));
+            candidates.extend(flags.map(|flag| format!("--{}", flag.name)));
         } else if !commands.is_empty() {
-            words.extend(commands.iter().map(|command| command.name().to_owned()));
+            candidates.extend(commands.iter().map(|command| command.name().to_owned()));
         } else if is_etcdctl {
-            words.extend_from_slice(keys);
+            candidates.extend_from_slice(keys);
         }
     } else if before[0] == "kubectl" {
-        words.extend(kubectl::completions(&before[1..], keys));
+        candidates.extend(kubectl::completions(&before[1..], keys));
     }
-    words.retain(|word| word.starts_with(last));
-    words.shared_sort();
-    words.dedup();
-    Completion { from, words }
+    candidates.retain(|word| word.starts_with(last));
+    candidates.shared_sort();
+    candidates.dedup();
+    Completion { start, candidates }
 }
 
 fn is_etcd_tool(word: &str) -> bool {
@@ -110,7 +111,11 @@ mod tests {
                 "status",
             ),
         ] {
-            let words = |version| complete(Release::of(version), line, &[]).words.join(" ");
+            let words = |version| {
+                complete(Release::of(version), line, &[])
+                    .candidates
+                    .join(" ")
+            };
             assert_eq!(words(EtcdVersion::V3_5), old, "{line}");
             assert_eq!(words(EtcdVersion::V3_6), new, "{line}");
         }
@@ -140,8 +145,8 @@ mod tests {
             ("kubectl delete pod s", 19, &["shop-7"]),
         ] {
             let found = complete(line, &keys[..]);
-            assert_eq!(found.from, from, "{line}");
-            assert_eq!(found.words, words, "{line}");
+            assert_eq!(found.start, from, "{line}");
+            assert_eq!(found.candidates, words, "{line}");
         }
         assert_eq!(complete("etcdctl get f", &keys).common_prefix(), "foo");
         assert_eq!(complete("etcdctl e", &keys).common_prefix(), "e");

@@ -15,8 +15,7 @@ pub struct ProcessEffects {
     /// The simulated client programs to start, in order. They get consecutive IDs, counted from 0 for each command.
     pub start: Vec<Program>,
     /// Inputs to send to client programs, each with the program's ID.
-    #[doc(alias = "inputs")]
-    pub feed: Vec<(usize, cluster::Input)>,
+    pub inputs: Vec<(usize, cluster::Input)>,
     /// The IDs of the client programs to interrupt.
     pub interrupt: Vec<usize>,
     /// The snapshot files that the process has written, with their paths.
@@ -29,8 +28,7 @@ pub struct ProcessEffects {
     /// [`Shell::record_effects`](super::Shell::record_effects).
     pub captured: Option<String>,
     /// The duration of a `sleep` command in microseconds, after which the caller ends the process.
-    #[doc(alias = "sleep_us")]
-    pub sleeps: Option<u64>,
+    pub sleep_us: Option<u64>,
     /// The exit status, if the process has exited.
     pub exit: Option<u8>,
 }
@@ -61,7 +59,7 @@ impl ProcessEffects {
         for change in take(&mut self.changes).into_iter().map(Box::new) {
             errors.extend(act(Action::Data { change }).err());
         }
-        let fed = self.feed.drain(..).filter_map(|(number, input)| {
+        let fed = self.inputs.drain(..).filter_map(|(number, input)| {
             let run = *programs.get(number)?;
             Some(Action::Feed { run, input })
         });
@@ -79,9 +77,9 @@ impl ProcessEffects {
     /// Moves the standard output into `captured`, leaving only standard error in `output`.
     pub(super) fn capture_stdout(mut self) -> ProcessEffects {
         let output = take(&mut self.output);
-        self.captured = Some(output.stream_text(Stream::Out));
-        let stderr = output.stream_text(Stream::Err);
-        self.output.print(Stream::Err, &stderr);
+        self.captured = Some(output.stream_text(Stream::Stdout));
+        let stderr = output.stream_text(Stream::Stderr);
+        self.output.print(Stream::Stderr, &stderr);
         self
     }
 }

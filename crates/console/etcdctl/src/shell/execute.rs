@@ -41,7 +41,7 @@ impl Shell {
         let (words, clean_env) = match first.form {
             CommandForm::Simple(words, clean_env) => (words, clean_env),
             CommandForm::Failed(output, code) => {
-                self.fail_substitution(&output.stream_text(Stream::Err), code);
+                self.fail_substitution(&output.stream_text(Stream::Stderr), code);
                 failure = Some(LineResult::Done(output, code));
                 (Vec::new(), false)
             }
@@ -119,7 +119,7 @@ impl Shell {
             failure
         } else if is_filter {
             let mut output = Output::default();
-            output.print(Stream::Out, &input);
+            output.print(Stream::Stdout, &input);
             LineResult::Done(output, 0)
         } else {
             match self.run_simple_command(words, clean_env, &input, open) {
@@ -130,7 +130,7 @@ impl Shell {
         if let Some(saved) = saved_definitions {
             self.restore_definitions(saved);
         }
-        if let LineResult::Done(output, _) | LineResult::Begun(_, ProcessEffects { output, .. }) =
+        if let LineResult::Done(output, _) | LineResult::Started(_, ProcessEffects { output, .. }) =
             &result
         {
             self.record_refusal_in(output);
@@ -141,9 +141,9 @@ impl Shell {
                 let output = pipe.filter_output(output, &mut exit);
                 self.finish(output, exit.unwrap_or(code))
             }
-            LineResult::Begun(mut process, reaction) if !pipe.is_passthrough() => {
+            LineResult::Started(mut process, reaction) if !pipe.is_passthrough() => {
                 let reaction = process.pipe_into(pipe, reaction);
-                LineResult::Begun(process, reaction)
+                LineResult::Started(process, reaction)
             }
             result => result,
         })
@@ -193,7 +193,7 @@ impl Shell {
                         self.record_effects(&reaction);
                         LineResult::Done(reaction.output, code)
                     }
-                    _ => LineResult::Begun(Box::new(process), reaction),
+                    _ => LineResult::Started(Box::new(process), reaction),
                 });
             }
             "etcd" => {
@@ -244,7 +244,7 @@ impl Shell {
             "tee" => {
                 let appends = args.first().is_some_and(|option| option == "-a");
                 let mut code = 0;
-                out.print(Stream::Out, input);
+                out.print(Stream::Stdout, input);
                 for path in &args[usize::from(appends)..] {
                     if path.starts_with('-') {
                         return Err((1, format!("tee: this console does not support {path}")));
@@ -271,11 +271,11 @@ impl Shell {
             }
             "sleep" => {
                 let reaction = ProcessEffects {
-                    sleeps: Some(utilities::parse_sleep_us(args).map_err(failed)?),
+                    sleep_us: Some(utilities::parse_sleep_us(args).map_err(failed)?),
                     ..ProcessEffects::default()
                 };
                 // The caller ends the process once the time has elapsed.
-                return Ok(LineResult::Begun(Box::default(), reaction));
+                return Ok(LineResult::Started(Box::default(), reaction));
             }
             "jobs" | "fg" | "bg" | "kill" => {
                 let job = job_control::parse(program, args).map_err(failed)?;
@@ -289,7 +289,7 @@ impl Shell {
             }
             engine if CONTAINER_CLIS.contains(&engine) => {
                 let listed = containers::run_ps(engine, args, &self.env).map_err(failed)?;
-                out.print(Stream::Out, &listed);
+                out.print(Stream::Stdout, &listed);
             }
             "echo" => {
                 let code = echo(args, &mut out);
@@ -303,7 +303,7 @@ impl Shell {
                 let code = self.aliases.run_unalias(args, &mut out).map_err(failed)?;
                 return Ok(self.finish(out, code));
             }
-            "printf" => out.print(Stream::Out, &utilities::printf(args).map_err(failed)?),
+            "printf" => out.print(Stream::Stdout, &utilities::printf(args).map_err(failed)?),
             "seq" => {
                 let numbers = utilities::seq(args).map_err(failed)?.take(MAX_WORDS);
                 numbers.for_each(|number| out.println(&number.to_string()));
@@ -397,5 +397,5 @@ impl Shell {
 /// them. `code` is the command's exit status.
 fn exit_with_effects(reaction: ProcessEffects, code: u8) -> LineResult {
     let (process, exit) = (Box::new(Process::already_exited(code)), Some(code));
-    LineResult::Begun(process, ProcessEffects { exit, ..reaction })
+    LineResult::Started(process, ProcessEffects { exit, ..reaction })
 }

@@ -67,7 +67,7 @@ pub(super) fn run(
             .out
             .eprintln(&format!("usage: {program} NAME …")),
     }
-    tool.result.code = u8::from(!tool.result.out.stream_text(Stream::Err).is_empty());
+    tool.result.code = u8::from(!tool.result.out.stream_text(Stream::Stderr).is_empty());
     Ok(tool.result)
 }
 

@@ -127,27 +127,27 @@ impl Shell {
                 Some(LineResult::Done(output, code)) => {
                     self.status = code;
                     if self.is_capturing() {
-                        self.capture_output(&output.stream_text(Stream::Out));
-                        out.print(Stream::Err, &output.stream_text(Stream::Err));
+                        self.capture_output(&output.stream_text(Stream::Stdout));
+                        out.print(Stream::Stderr, &output.stream_text(Stream::Stderr));
                     } else {
                         out.append(output)
                     }
                 }
-                Some(LineResult::Begun(mut process, mut reaction)) => {
+                Some(LineResult::Started(mut process, mut reaction)) => {
                     if self.is_capturing() {
                         reaction = process.capture_output(reaction);
                         self.last_is_background = false;
                     }
                     out.append(std::mem::take(&mut reaction.output));
                     reaction.output = out;
-                    return LineResult::Begun(process, reaction);
+                    return LineResult::Started(process, reaction);
                 }
                 // Return the output so far first, and requeue this step.
-                Some(LineResult::Clear) if !out.texts.is_empty() => {
+                Some(LineResult::Clear) if !out.chunks.is_empty() => {
                     self.prepend_step(ScopeStep::Clear);
                     return LineResult::Done(out, self.status);
                 }
-                Some(LineResult::Job(job)) if !out.texts.is_empty() => {
+                Some(LineResult::Job(job)) if !out.chunks.is_empty() => {
                     self.prepend_step(ScopeStep::JobControl(job));
                     return LineResult::Done(out, self.status);
                 }

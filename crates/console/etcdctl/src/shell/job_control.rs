@@ -6,11 +6,9 @@ pub enum JobCommand {
     /// `jobs`: lists the jobs.
     List,
     /// `fg`: moves a job to the foreground.
-    #[doc(alias = "Foreground")]
-    Front(usize),
+    Foreground(usize),
     /// `bg`: resumes a stopped job in the background.
-    #[doc(alias = "Background")]
-    Back(usize),
+    Background(usize),
     /// `kill`: sends a signal to a job.
     Signal(usize, JobSignal),
 }
@@ -18,8 +16,7 @@ pub enum JobCommand {
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum JobSignal {
     /// SIGTERM (`kill %1`): terminates the process, which may clean up first.
-    #[doc(alias = "Terminate")]
-    End,
+    Terminate,
     /// SIGINT (`kill -INT %1`): terminates the process, which may clean up first.
     Interrupt,
     /// SIGHUP (`kill -HUP %1`): terminates the process, which may clean up first.
@@ -38,7 +35,7 @@ const SIGNALS: [(JobSignal, u8, &str, &str); 7] = [
     (JobSignal::HangUp, 1, "HUP", "Hangup"),
     (JobSignal::Interrupt, 2, "INT", "Interrupt"),
     (JobSignal::Kill, 9, "KILL", "Killed"),
-    (JobSignal::End, 15, "TERM", "Terminated"),
+    (JobSignal::Terminate, 15, "TERM", "Terminated"),
     (JobSignal::Continue, 18, "CONT", ""),
     (JobSignal::Stop, 19, "STOP", ""),
     (JobSignal::Stop, 20, "TSTP", ""),
@@ -54,10 +51,10 @@ pub(super) fn parse(program: &str, args: &[String]) -> Result<JobCommand, String
     };
     match (program, args) {
         ("jobs", _) => Ok(JobCommand::List),
-        ("fg", _) => Ok(JobCommand::Front(job(args.first())?)),
-        ("bg", _) => Ok(JobCommand::Back(job(args.first())?)),
+        ("fg", _) => Ok(JobCommand::Foreground(job(args.first())?)),
+        ("bg", _) => Ok(JobCommand::Background(job(args.first())?)),
         (_, [job_id]) if !job_id.starts_with('-') => {
-            Ok(JobCommand::Signal(job(Some(job_id))?, JobSignal::End))
+            Ok(JobCommand::Signal(job(Some(job_id))?, JobSignal::Terminate))
         }
         (_, [signal, job_id]) => {
             let name = signal.trim_start_matches("-s").trim_start_matches('-');
@@ -82,8 +79,7 @@ pub enum JobState {
     /// Suspended by Ctrl-Z or `kill -STOP`.
     Stopped,
     /// Terminated with the given exit status.
-    #[doc(alias = "Exited")]
-    Ended(u8),
+    Exited(u8),
 }
 
 impl JobSignal {
@@ -102,8 +98,8 @@ pub fn job_line(number: usize, latest: bool, state: JobState, line: &str) -> Str
     let state = match state {
         JobState::Running => "Running".to_owned(),
         JobState::Stopped => "Stopped".to_owned(),
-        JobState::Ended(0) => "Done".to_owned(),
-        JobState::Ended(code) => {
+        JobState::Exited(0) => "Done".to_owned(),
+        JobState::Exited(code) => {
             let mut signals = SIGNALS.iter();
             let signal = signals.find(|(signal, ..)| signal.exit_code() == Some(code));
             signal.map_or(format!("Exit {code}"), |(.., label)| (*label).to_owned())
@@ -125,10 +121,10 @@ mod tests {
     #[test]
     fn parses_job_commands_and_formats_job_lines() {
         for (line, job) in [
-            ("fg", JobCommand::Front(0)),
-            ("fg %2", JobCommand::Front(2)),
-            ("bg 1", JobCommand::Back(1)),
-            ("kill %1", JobCommand::Signal(1, JobSignal::End)),
+            ("fg", JobCommand::Foreground(0)),
+            ("fg %2", JobCommand::Foreground(2)),
+            ("bg 1", JobCommand::Background(1)),
+            ("kill %1", JobCommand::Signal(1, JobSignal::Terminate)),
             ("kill -INT %1", JobCommand::Signal(1, JobSignal::Interrupt)),
             ("kill -KILL %1", JobCommand::Signal(1, JobSignal::Kill)),
             ("kill -SIGSTOP %3", JobCommand::Signal(3, JobSignal::Stop)),
@@ -149,7 +145,7 @@ mod tests {
             (130, "Interrupt"),
             (143, "Terminated"),
         ] {
-            let line = job_line(1, false, JobState::Ended(code), "etcdctl watch a");
+            let line = job_line(1, false, JobState::Exited(code), "etcdctl watch a");
             assert_eq!(line, format!("[1]   {state:<24}etcdctl watch a"));
         }
     }

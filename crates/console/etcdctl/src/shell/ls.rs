@@ -181,7 +181,7 @@ impl<'a> Ls<'a> {
             Content::Text(text) => Some(text.len() as u64),
             _ => {
                 let file = self.env.snapshot_file(&entry.path)?;
-                Some(file.size + if file.hashed { CHECKSUM_BYTES } else { 0 })
+                Some(file.size + if file.has_checksum { CHECKSUM_BYTES } else { 0 })
             }
         }
     }

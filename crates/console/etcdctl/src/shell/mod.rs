@@ -88,11 +88,9 @@ pub enum LineResult {
     Clear,
     /// A process has started. Holds the process, and its initial output and side effects. The caller must pass events
     /// and input to the process until it exits.
-    #[doc(alias = "Started")]
-    Begun(Box<Process>, ProcessEffects),
+    Started(Box<Process>, ProcessEffects),
     /// The command is incomplete and continues on the next line.
-    #[doc(alias = "Incomplete")]
-    More,
+    Incomplete,
     /// A `jobs`, `fg`, `bg` or `kill` command for the caller, which owns the job table.
     Job(JobCommand),
 }
@@ -230,13 +228,13 @@ impl Shell {
         self.scanner
             .push_line(expanded.flatten().as_deref().unwrap_or(line));
         if self.scanner.is_unfinished() {
-            return LineResult::More;
+            return LineResult::Incomplete;
         }
         let text = std::mem::take(&mut self.partial_command);
         let list = self.parse(&text);
         if list == Err(SyntaxError::Incomplete) {
             self.partial_command = text;
-            return LineResult::More;
+            return LineResult::Incomplete;
         }
         self.scanner = Scanner::default();
         let line = history::entry(&text);

@@ -72,7 +72,7 @@ impl Pipe {
     /// and replaces `exit` with the last filter's exit status.
     pub fn filter_output(&mut self, output: Output, exit: &mut Option<u8>) -> Output {
         let mut out = Output::default();
-        for (stream, text) in output.texts {
+        for (stream, text) in output.chunks {
             let to = self.source_streams.sink_for(stream);
             self.feed(0, to, &text, &mut out);
         }
@@ -112,8 +112,8 @@ impl Pipe {
             Sink::DevNull => Sink::DevNull,
         };
         match to {
-            Sink::Stdout => out.print(Stream::Out, &text),
-            Sink::Stderr => out.print(Stream::Err, &text),
+            Sink::Stdout => out.print(Stream::Stdout, &text),
+            Sink::Stderr => out.print(Stream::Stderr, &text),
             Sink::DevNull => {}
         }
     }

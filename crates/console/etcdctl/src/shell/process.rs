@@ -184,7 +184,7 @@ impl Process {
                 self.next_client_program_id = self.client_program_id + 1;
                 self.stdin.clear();
                 for input in printer.initial_watch_requests.drain(..) {
-                    reaction.feed.push((self.client_program_id, input));
+                    reaction.inputs.push((self.client_program_id, input));
                 }
                 reaction.start.push(*program);
                 self.printer = Some(*printer);
@@ -225,7 +225,7 @@ impl Process {
                         {
                             commands.push(command);
                         }
-                        reaction.feed.push((process.client_program_id, input));
+                        reaction.inputs.push((process.client_program_id, input));
                     }
                     (Err(stop), _) => process.shut_down(stop, reaction),
                     _ => {}
@@ -301,7 +301,7 @@ impl Process {
     fn merge_child_effects(&mut self, inner: ProcessEffects, reaction: &mut ProcessEffects) {
         reaction.output.append(inner.output);
         reaction.start.extend(inner.start);
-        reaction.feed.extend(inner.feed);
+        reaction.inputs.extend(inner.inputs);
         reaction.interrupt.extend(inner.interrupt);
         for (path, file) in &inner.files {
             self.env.save_snapshot(path, file.clone());
@@ -332,9 +332,10 @@ impl Process {
                     next = shell.advance();
                     continue;
                 }
-                Some(LineResult::Begun(mut child, mut inner)) => {
+                Some(LineResult::Started(mut child, mut inner)) => {
                     shell.record_effects(&inner);
-                    if inner.sleeps.is_none() && inner.launch.is_none() && child.action.is_none() {
+                    if inner.sleep_us.is_none() && inner.launch.is_none() && child.action.is_none()
+                    {
                         child.offset_program_ids(self.next_client_program_id, &mut inner);
                         child.depth = self.depth + 1;
                         self.child = Some(child);
@@ -342,7 +343,7 @@ impl Process {
                     }
                     "cannot sleep or start a member"
                 }
-                Some(LineResult::Clear | LineResult::More | LineResult::Job(_)) => {
+                Some(LineResult::Clear | LineResult::Incomplete | LineResult::Job(_)) => {
                     "has no terminal"
                 }
                 None if !shell.env.has_same_files(&self.env) => "cannot write files",
@@ -367,7 +368,7 @@ impl Process {
     fn offset_program_ids(&mut self, first: usize, inner: &mut ProcessEffects) {
         self.client_program_id += first;
         self.next_client_program_id += first;
-        let fed = inner.feed.iter_mut().map(|(number, _)| number);
+        let fed = inner.inputs.iter_mut().map(|(number, _)| number);
         let numbers = fed.chain(&mut inner.interrupt);
         numbers.for_each(|number| *number += first);
     }
@@ -508,7 +509,7 @@ impl Process {
                 self.shut_down(StopReason::Fail(code, why.to_owned()), reaction);
             }
             Some(Subcommand::V2(_)) if !why.starts_with("exit status") => {
-                reaction.output.print(Stream::Err, why);
+                reaction.output.print(Stream::Stderr, why);
                 self.shut_down(StopReason::Exit(exit::ERROR), reaction);
             }
             Some(Subcommand::V2(_)) => {}
@@ -543,7 +544,7 @@ impl Process {
         if matches!(stop, StopReason::Fail(exit::BAD_FEATURE, _)) && !self.is_stopping {
             self.is_stopping = true;
             reaction
-                .feed
+                .inputs
                 .push((self.client_program_id, cluster::Input::Exit));
             return self.record_exit(stop, reaction);
         }

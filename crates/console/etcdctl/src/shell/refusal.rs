@@ -55,7 +55,7 @@ impl Shell {
 
     /// Records a refusal if a program's `output` contains one.
     pub(super) fn record_refusal_in(&mut self, output: &Output) {
-        if let Some(why) = find_refusal(&output.stream_text(Stream::Err)) {
+        if let Some(why) = find_refusal(&output.stream_text(Stream::Stderr)) {
             self.record_refusal(why);
         }
     }

@@ -308,7 +308,7 @@ fn etcdctl_in_a_container_talks_to_its_member() {
             ":22379",
         ),
     ] {
-        let LineResult::Begun(_, reaction) = shell.clone().enter(line) else {
+        let LineResult::Started(_, reaction) = shell.clone().enter(line) else {
             panic!("{line}");
         };
         let started = format!("{:?}", reaction.start);

@@ -74,7 +74,7 @@ impl Shell {
             if let Some((process, mut reaction)) = self.run_service_step(step, out) {
                 self.last_is_background = false;
                 reaction.output = std::mem::take(out);
-                return Some(LineResult::Begun(Box::new(process), reaction));
+                return Some(LineResult::Started(Box::new(process), reaction));
             }
         }
         None
@@ -99,7 +99,7 @@ impl Shell {
                 let interval = waited.clamp(POLL_INTERVAL_US.0, POLL_INTERVAL_US.1);
                 let next = ServiceStep::AwaitExit(waited + interval);
                 self.services.steps.push_front(next);
-                reaction.sleeps = Some(interval);
+                reaction.sleep_us = Some(interval);
                 return Some((Process::default(), reaction));
             }
             ServiceStep::Stop | ServiceStep::AwaitExit(_) => Action::Crash { member },

@@ -28,8 +28,8 @@ impl Default for Redirections {
 impl Redirections {
     pub fn sink_for(self, stream: Stream) -> Sink {
         match stream {
-            Stream::Out => self.out,
-            Stream::Err => self.err,
+            Stream::Stdout => self.out,
+            Stream::Stderr => self.err,
         }
     }
 

@@ -6,12 +6,12 @@ use super::*;
 #[test]
 fn trailing_backslash_continues_line() {
     let mut shell = Shell::new();
-    assert!(matches!(shell.enter("echo one \\"), LineResult::More));
+    assert!(matches!(shell.enter("echo one \\"), LineResult::Incomplete));
     assert_eq!(shell.prompt(), "> ");
     let LineResult::Done(out, 0) = shell.enter("  two") else {
         panic!("the second line should complete the command");
     };
-    assert_eq!(out.stream_text(Stream::Out), "one two\n");
+    assert_eq!(out.stream_text(Stream::Stdout), "one two\n");
     assert_eq!(shell.history(), ["echo one   two"]);
 }
 
@@ -22,8 +22,8 @@ pub(super) fn run(shell: &mut Shell, text: &str) -> (String, String, u8) {
         let mut result = Some(shell.enter(line));
         while let Some(next) = result {
             if let LineResult::Done(printed, _) = next {
-                out += &printed.stream_text(Stream::Out);
-                err += &printed.stream_text(Stream::Err);
+                out += &printed.stream_text(Stream::Stdout);
+                err += &printed.stream_text(Stream::Stderr);
             }
             result = shell.advance();
         }
@@ -296,7 +296,10 @@ fn incomplete_command_waits_for_more_lines() {
         let mut shell = Shell::new();
         let (last, first) = lines.split_last().unwrap();
         for line in first {
-            assert!(matches!(shell.enter(line), LineResult::More), "{line}");
+            assert!(
+                matches!(shell.enter(line), LineResult::Incomplete),
+                "{line}"
+            );
         }
         assert_eq!(run(&mut shell, last).0, expected);
         assert!(!shell.history()[0].is_empty());
@@ -355,7 +358,7 @@ fn ctrl_c_in_subshell_restores_variables() {
     let mut shell = Shell::new();
     run(&mut shell, "A=1");
     let result = shell.enter("(A=2; sleep 5)");
-    assert!(matches!(result, LineResult::Begun(..)));
+    assert!(matches!(result, LineResult::Started(..)));
     shell.abort_line();
     assert_eq!(run(&mut shell, "echo $A").0, "1\n");
 }
@@ -373,11 +376,11 @@ fn command_text_has_variables_expanded() {
             "etcdctl put a <<EOF\nb c\nEOF",
         ),
     ] {
-        let mut last = LineResult::More;
+        let mut last = LineResult::Incomplete;
         for line in line.split('\n') {
             last = shell.enter(line);
         }
-        assert!(matches!(last, LineResult::Begun(..)), "{line}");
+        assert!(matches!(last, LineResult::Started(..)), "{line}");
         assert_eq!(shell.command_text(), command);
         shell.abort_line();
     }

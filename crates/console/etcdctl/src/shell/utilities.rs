@@ -103,7 +103,7 @@ pub(crate) fn echo(args: &[String], out: &mut Output) -> u8 {
     bytes.extend((newline && is_complete).then_some(b'\n'));
     let text = into_text("echo", bytes);
     match &text {
-        Ok(text) => out.print(Stream::Out, text),
+        Ok(text) => out.print(Stream::Stdout, text),
         Err(why) => out.eprintln(why),
     }
     u8::from(text.is_err())

@@ -189,7 +189,7 @@ impl V2Printer {
                 out.println(&format!(
                     "Added member named {name} with ID {id:x} to cluster\n"
                 ));
-                out.print(Stream::Out, &format_join_env(name, id, all));
+                out.print(Stream::Stdout, &format_join_env(name, id, all));
                 out.println("ETCD_INITIAL_CLUSTER_STATE=\"existing\"");
             }
             V2Subcommand::MemberRemove { id_arg, exists } if exists.is_none() => {

@@ -78,14 +78,14 @@ fn parse_and_run(call: &mut Invocation, words: &[String]) -> Result<NextStep, St
 
 fn print_usage(call: &mut Invocation) -> Result<NextStep, StopReason> {
     let usage = help::usage(call.release(), &call.command_path);
-    call.out.print(Stream::Out, &usage);
+    call.out.print(Stream::Stdout, &usage);
     Ok(NextStep::Done)
 }
 
 fn fail_with_usage(call: &mut Invocation, title: &str, why: &str) -> Result<NextStep, StopReason> {
     call.out.println(&format!("{title}{why}\n"));
     let usage = help::usage(call.release(), &call.command_path);
-    call.out.print(Stream::Out, &usage);
+    call.out.print(Stream::Stdout, &usage);
     call.out.eprintln(why);
     Err(StopReason::Exit(exit::ERROR))
 }

@@ -230,9 +230,9 @@ pub(super) fn read_login(call: &mut Invocation) -> Result<Option<Login>, StopRea
 }
 
 pub(super) fn prompt_password(call: &mut Invocation, prompt: &str) -> Result<String, StopReason> {
-    call.out.print(Stream::Out, prompt);
+    call.out.print(Stream::Stdout, prompt);
     let line = call.stdin.read_line()?.unwrap_or_default();
-    call.out.print(Stream::Out, "\n");
+    call.out.print(Stream::Stdout, "\n");
     Ok(line.trim().to_owned())
 }
 
@@ -299,7 +299,7 @@ fn print_debug_env(call: &mut Invocation) {
         };
         text.push_str(&format!("{}={value}\n", env_var_name(name)));
     }
-    call.out.print(Stream::Err, &text);
+    call.out.print(Stream::Stderr, &text);
 }
 
 /// Returns the environment variable for a flag, such as `ETCDCTL_WRITE_OUT` for `write-out`.

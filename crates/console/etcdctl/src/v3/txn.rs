@@ -81,7 +81,7 @@ fn parse_op(call: &mut Invocation, line: &str) -> Result<RequestOp, StopReason> 
         _ => {
             // This is the only place where cobra prints its built-in usage text, and it goes to standard error.
             let usage = help::short_usage(call.release(), &inner.command_path);
-            call.out.print(Stream::Err, &usage);
+            call.out.print(Stream::Stderr, &usage);
             return invalid();
         }
     }

@@ -79,7 +79,7 @@ fn client_outcome(outcome: &OutcomeView) -> ClientOutcome {
             ClientOutcome::Ok(truncate(lines.last().map_or("", String::as_str)))
         }
         OutcomeView::Failed(error) => ClientOutcome::Failed(message(error)),
-        OutcomeView::Unknown(error) => ClientOutcome::Unknown(message(error)),
+        OutcomeView::Indeterminate(error) => ClientOutcome::Unknown(message(error)),
     }
 }
 
@@ -124,7 +124,7 @@ fn latest_writes(member: &MemberView, log: &LogRow) -> Vec<(String, bool)> {
     for cell in &log.cells {
         let is_committed = match cell.state {
             CellState::Committed => true,
-            CellState::Stored => false,
+            CellState::Persisted => false,
             _ => continue,
         };
         if let Some((key, value)) = cell.label.split_once('=') {

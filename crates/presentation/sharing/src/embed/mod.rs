@@ -37,7 +37,7 @@ impl ShareableLesson {
         let name = self.name.clone()?;
         match name.len() {
             ..=MAX_LINK => Ok(EmbedContent::Lesson(name, step)),
-            length => Err(quorum_words::lesson_link_too_long(length, MAX_LINK).wording()),
+            length => Err(quorum_words::lesson_link_too_long(length, MAX_LINK).localize()),
         }
     }
 }
@@ -94,8 +94,7 @@ impl EmbedContent {
 pub enum EmbedFormat {
     /// An `<iframe>`.
     #[default]
-    #[doc(alias = "Iframe")]
-    Frame,
+    Iframe,
     /// The `<quorum-cluster>` custom element.
     Element,
     /// A static preview image that links to the app, for sites that only allow Markdown.
@@ -105,8 +104,7 @@ pub enum EmbedFormat {
 /// The settings for embedding a cluster in a host page.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct EmbedOptions {
-    #[doc(alias = "content")]
-    pub subject: EmbedContent,
+    pub content: EmbedContent,
     /// The `title` attribute of the embedded element, or the image's alt text in Markdown.
     pub title: String,
     /// Extra query parameters, as `(name, value)` pairs. Excludes those that select the lesson and step.
@@ -123,13 +121,13 @@ impl EmbedOptions {
         let mut parameters = self.parameters.clone();
         // Until the Wasm module has loaded, only the titles of the built-in course are known.
         let has_poster = parameters.iter().any(|(name, _)| *name == "poster");
-        if let EmbedContent::Lesson(name, _) = &self.subject
+        if let EmbedContent::Lesson(name, _) = &self.content
             && has_poster
             && name.contains(['#', '.', '/'])
         {
             parameters.push(("title", self.title.clone()));
         }
-        self.subject.url(home, &parameters)
+        self.content.url(home, &parameters)
     }
 
     /// Returns the HTML or Markdown to paste into the host page. `home` is the app's base URL.
@@ -137,7 +135,7 @@ impl EmbedOptions {
         let title = escape_markup(&self.title);
         let (width, height) = (self.width, self.height);
         match format {
-            EmbedFormat::Frame => iframe_snippet(&self.url(home), &self.title, width, height),
+            EmbedFormat::Iframe => iframe_snippet(&self.url(home), &self.title, width, height),
             EmbedFormat::Element => {
                 let (folder, file) = home.split_at(home.rfind('/').map_or(0, |slash| slash + 1));
                 let mut text = format!(
@@ -149,7 +147,7 @@ impl EmbedOptions {
                     let _ = write!(text, " home=\"{}\"", escape_markup(home));
                 }
                 for (name, value) in self
-                    .subject
+                    .content
                     .query_parameters()
                     .iter()
                     .chain(&self.parameters)
@@ -157,7 +155,7 @@ impl EmbedOptions {
                     // Writing to a string cannot fail.
                     let _ = write!(text, " {name}=\"{}\"", escape_markup(value));
                 }
-                if let EmbedContent::Run(link) = &self.subject
+                if let EmbedContent::Run(link) = &self.content
                     && !link.is_empty()
                 {
                     text += &fragment_attribute(link);
@@ -218,7 +216,7 @@ mod tests {
 
     fn lesson_embedding() -> EmbedOptions {
         EmbedOptions {
-            subject: EmbedContent::Lesson("mine/a b.md".to_owned(), 2),
+            content: EmbedContent::Lesson("mine/a b.md".to_owned(), 2),
             title: "\"Who\" leads & why?".to_owned(),
             parameters: vec![("allow", "crash,cut".to_owned())],
             width: 0,
@@ -228,7 +226,7 @@ mod tests {
 
     #[test]
     fn iframe_has_lesson_url_and_escaped_title() {
-        let text = lesson_embedding().to_snippet(EmbedFormat::Frame, "https://x.example/q/");
+        let text = lesson_embedding().to_snippet(EmbedFormat::Iframe, "https://x.example/q/");
         assert_eq!(
             text,
             "<iframe src=\"https://x.example/q/?lesson=mine/a%20b.md&amp;step=2&amp;allow=crash,cut\" \
@@ -239,7 +237,7 @@ mod tests {
     #[test]
     fn inline_lesson_is_in_the_url_fragment() {
         let mut embedding = EmbedOptions {
-            subject: EmbedContent::Lesson("#l=abc".to_owned(), 1),
+            content: EmbedContent::Lesson("#l=abc".to_owned(), 1),
             parameters: vec![("poster", "fLf".to_owned())],
             ..lesson_embedding()
         };
@@ -255,7 +253,7 @@ mod tests {
     #[test]
     fn poster_url_has_title_only_for_lessons_outside_the_course() {
         let poster = |name: &str| EmbedOptions {
-            subject: EmbedContent::Lesson(name.to_owned(), 1),
+            content: EmbedContent::Lesson(name.to_owned(), 1),
             title: "Why?".to_owned(),
             parameters: vec![("poster", "fLf".to_owned())],
             ..lesson_embedding()
@@ -283,7 +281,7 @@ mod tests {
     #[test]
     fn custom_element_has_parameters_as_attributes() {
         let embedding = EmbedOptions {
-            subject: EmbedContent::Run("#r=abc".to_owned()),
+            content: EmbedContent::Run("#r=abc".to_owned()),
             width: 640,
             ..lesson_embedding()
         };

@@ -120,7 +120,7 @@ fn describe_actions(clip: &Clip) -> String {
         .collect();
     sentences.push(tr!("image.alt.animation", members = cluster_size(&session)));
     sentences.reverse();
-    sentences.push(end.names.plain_text(&end.sentence));
+    sentences.push(end.names.plain_text(&end.status_line));
     sentences.dedup();
     sentences.join(" ")
 }

@@ -87,7 +87,7 @@ pub fn caption(session: &Session) -> String {
     let is_request = |action: &Action| matches!(action, Action::Request { .. });
     let ends_in_request = fresh.first().is_some_and(|it| is_request(&it.action));
     // The status line reports a request that is the latest action. Of several in flight, it reports only one.
-    let senders = frame.flights.iter().map(|flight| flight.from);
+    let senders = frame.messages.iter().map(|flight| flight.from);
     let lists_requests = ends_in_request
         && fresh.get(1).is_some_and(|it| is_request(&it.action))
         && senders
@@ -102,7 +102,7 @@ pub fn caption(session: &Session) -> String {
     let mut texts: Vec<String> = actions.collect();
     texts.reverse();
     if !lists_requests {
-        let status = frame.names.plain_text(&frame.sentence);
+        let status = frame.names.plain_text(&frame.status_line);
         texts.push(status.trim_end_matches('.').to_owned());
     }
     texts.dedup();
@@ -169,7 +169,7 @@ fn campaign_start_time(session: &Session, elected: SimTime) -> SimTime {
 fn mid_flight_time(session: &Session, at: SimTime) -> SimTime {
     let mut then = session.clone();
     then.seek(at);
-    let flights = frame(&then).flights;
+    let flights = frame(&then).messages;
     let sent = flights.iter().filter(|flight| flight.sent == at);
     let half = sent.map(|flight| flight.arrives.since(at) / 2).min();
     at.after(half.unwrap_or(0).min(HEADLINE_VISIBLE_US))
@@ -261,7 +261,7 @@ mod tests {
             to: session.now(),
         };
         session.seek(storyboard_times(&session, range)[1]);
-        let flights = frame(&session).flights;
+        let flights = frame(&session).messages;
         assert!(flights.iter().any(|flight| flight.sent == sent));
         assert!(
             sent < session.now(),

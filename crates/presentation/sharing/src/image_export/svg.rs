@@ -31,13 +31,10 @@ pub struct SvgFragment {
     /// The area that contains visible content.
     pub used: BoundingBox,
     /// The background colour, as a CSS value.
-    #[doc(alias = "background")]
-    pub ground: String,
+    pub background: String,
     /// The text colour, as a CSS value.
-    #[doc(alias = "foreground")]
-    pub ink: String,
-    #[doc(alias = "font_family")]
-    pub face: String,
+    pub foreground: String,
+    pub font_family: String,
 }
 
 /// One captioned image of a storyboard.
@@ -45,8 +42,7 @@ pub struct StoryboardPanel {
     pub drawing: SvgFragment,
     /// The formatted simulation time that the panel shows.
     pub time: String,
-    #[doc(alias = "caption")]
-    pub sentence: String,
+    pub caption: String,
 }
 
 /// The drawings of a scenario's [`Handout`](quorum_view::scenarios::Handout).
@@ -89,7 +85,7 @@ impl DrawnHandout {
             if !lines.is_empty() {
                 *top += lines.len() as f64 * LINE_HEIGHT + MARGIN_PX / 2.0;
             }
-            let (ink, face) = (&first.ink, escape_markup(&first.face));
+            let (ink, face) = (&first.foreground, escape_markup(&first.font_family));
             format!(
                 r#"<g fill="{ink}" font-family="{face}" font-size="{FONT_SIZE}" font-weight="{weight}">{}</g>"#,
                 lines.concat()
@@ -150,7 +146,7 @@ pub fn storyboard_svg(panels: &[StoryboardPanel]) -> Option<String> {
     for (row, pair) in panels.chunks(2).enumerate() {
         let lines = pair
             .iter()
-            .map(|panel| wrap_text(&panel.sentence, width - MARGIN_PX).len());
+            .map(|panel| wrap_text(&panel.caption, width - MARGIN_PX).len());
         let row_height = height + MARGIN_PX + LINE_HEIGHT * (1 + lines.max().unwrap_or(0)) as f64;
         for (column, panel) in pair.iter().enumerate() {
             let left = MARGIN_PX + column as f64 * (width + MARGIN_PX);
@@ -159,17 +155,17 @@ pub fn storyboard_svg(panels: &[StoryboardPanel]) -> Option<String> {
         }
         top += row_height + MARGIN_PX;
     }
-    let sentences: Vec<&str> = panels.iter().map(|panel| &panel.sentence[..]).collect();
+    let sentences: Vec<&str> = panels.iter().map(|panel| &panel.caption[..]).collect();
     let size = (2.0 * width + 3.0 * MARGIN_PX, top);
     Some(svg_document(size, first, &sentences.join(" "), &content))
 }
 
 fn render_panel(panel: &StoryboardPanel, number: usize, bottom: f64) -> String {
     let drawing = &panel.drawing;
-    let ((width, height), ink) = (drawing.size, &drawing.ink);
+    let ((width, height), ink) = (drawing.size, &drawing.foreground);
     let (inset, head) = (MARGIN_PX / 2.0, height + LINE_HEIGHT + 2.0);
     let lines = render_lines(
-        &panel.sentence,
+        &panel.caption,
         width,
         inset,
         height + 2.0 * LINE_HEIGHT + 4.0,
@@ -177,7 +173,7 @@ fn render_panel(panel: &StoryboardPanel, number: usize, bottom: f64) -> String {
     format!(
         r#"{}<path d="M0 {height}H{width}M0 0H{width}V{bottom}H0Z" fill="none" stroke="{ink}" stroke-opacity="0.25"/><g fill="{ink}" font-family="{}" font-size="{FONT_SIZE}"><text x="{inset}" y="{head}" font-weight="700">{number}</text><text x="{}" y="{head}" font-size="13" text-anchor="end" opacity="0.7">{}</text>{}</g>"#,
         drawing.content,
-        escape_markup(&drawing.face),
+        escape_markup(&drawing.font_family),
         width - inset,
         escape_markup(&panel.time),
         lines.concat()
@@ -230,7 +226,7 @@ fn svg_document(size: (f64, f64), style: &SvgFragment, title: &str, content: &st
         [&escape_markup(title)[..], content].map(|it| it.replace(is_forbidden, " "));
     format!(
         r#"<svg xmlns="http://www.w3.org/2000/svg" width="{width}" height="{height}" viewBox="0 0 {width} {height}" role="img"><title>{title}</title><rect width="{width}" height="{height}" fill="{}"/>{content}</svg>"#,
-        style.ground
+        style.background
     )
 }
 
@@ -300,7 +296,7 @@ mod tests {
             let panel = |_| StoryboardPanel {
                 drawing: sample_fragment(),
                 time: String::new(),
-                sentence: sentence.to_owned(),
+                caption: sentence.to_owned(),
             };
             storyboard_svg(&[1, 2, 3, 4].map(panel)).unwrap()
         };

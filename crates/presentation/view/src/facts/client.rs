@@ -72,7 +72,7 @@ pub fn operation_view(operation: &Operation) -> OperationView {
                 if error.is_definite_failure() || !operation.call.is_write() {
                     OutcomeView::Failed(message)
                 } else {
-                    OutcomeView::Unknown(message)
+                    OutcomeView::Indeterminate(message)
                 }
             }
         },

@@ -28,7 +28,7 @@ pub(crate) fn labelled_flight(
     let times = (flight.departs, flight.arrives);
     let label = label(world, (flight.from, flight.to), &flight.payload, names);
     FlightView {
-        stopped: flight.held.map(|hold| hold.since),
+        held_since: flight.held.map(|hold| hold.since),
         ..flight_view(id, (flight.from, flight.to), times, label)
     }
 }
@@ -102,7 +102,7 @@ pub fn flight_view(
         to,
         sent,
         arrives,
-        stopped: None,
+        held_since: None,
         shape: label.shape,
         term: label.term,
         label: label.label,

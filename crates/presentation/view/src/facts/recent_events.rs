@@ -21,13 +21,13 @@ pub(crate) fn recent_events(session: &Session, names: &Names) -> Vec<RecentEvent
             continue;
         };
         if matches!(event.fact, TraceEventKind::Violated(_)) {
-            recent.retain(|later| later.sentence != described.sentence);
+            recent.retain(|later| later.description != described.spans);
         }
         recent.push(RecentEvent {
             number,
             time: event.time,
             major: described.major,
-            sentence: described.sentence,
+            description: described.spans,
         });
         if recent.len() == MAX_RECENT_EVENTS {
             break;

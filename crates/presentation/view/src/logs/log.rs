@@ -88,7 +88,7 @@ pub(crate) fn build_cell<'a>(
     } else if index <= member.commit_index() {
         CellState::Committed
     } else {
-        CellState::Stored
+        CellState::Persisted
     };
     LogCell {
         state,

@@ -33,15 +33,13 @@ pub struct Frame {
     /// The active faults that have a time limit, followed by the scheduled actions, each in the order of creation.
     pub faults: Vec<TimedFaultView>,
     /// The messages in flight.
-    #[doc(alias = "messages")]
-    pub flights: Vec<FlightView>,
+    pub messages: Vec<FlightView>,
     /// The recently lost messages.
     pub losses: Vec<LossView>,
     /// The clients that have sent at least one message.
     pub clients: Vec<ClientView>,
     /// The status line, which describes the latest event or what the cluster is waiting for.
-    #[doc(alias = "status_line")]
-    pub sentence: Vec<TextSpan>,
+    pub status_line: Vec<TextSpan>,
     /// The Raft logs of all members.
     pub log: LogMatrix,
     /// Descriptions of the latest trace events, oldest first.
@@ -65,8 +63,7 @@ pub struct Vitals {
     /// The highest revision of any member's store.
     pub revision: u64,
     /// The names of the Raft rules that are disabled in this simulation run, other than by its preset.
-    #[doc(alias = "disabled_rules")]
-    pub modified: Vec<&'static str>,
+    pub disabled_rules: Vec<&'static str>,
     /// Whether a safety violation was detected, other than [writes that a recovery has discarded](crate::recovery).
     pub violated: bool,
 }
@@ -75,13 +72,11 @@ pub struct Vitals {
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Default)]
 pub enum WriteAvailability {
     #[default]
-    #[doc(alias = "Available")]
-    Possible,
+    Available,
     /// The cluster is starting up and has not been available yet.
     Starting,
     /// The cluster has been unavailable for the given number of microseconds.
-    #[doc(alias = "Unavailable")]
-    NoneFor(u64),
+    Unavailable(u64),
 }
 
 impl Vitals {
@@ -187,13 +182,11 @@ pub struct LinkView {
 /// An active fault with a time limit, or an action that is scheduled for later.
 #[derive(Clone, PartialEq, Debug)]
 pub struct TimedFaultView {
-    #[doc(alias = "description")]
-    pub sentence: Vec<TextSpan>,
+    pub description: Vec<TextSpan>,
     /// The time at which the fault ends, or at which the scheduled action runs.
     pub at: SimTime,
     /// Whether this is a scheduled action rather than an active fault.
-    #[doc(alias = "scheduled")]
-    pub planned: bool,
+    pub scheduled: bool,
 }
 
 /// A key-value pair in a member's store.
@@ -252,8 +245,7 @@ pub struct FlightView {
     /// The time at which the message will arrive, unless it is lost.
     pub arrives: SimTime,
     /// The time at which delivery was suspended, for this message or its whole link. `None` if the message is moving.
-    #[doc(alias = "held_since")]
-    pub stopped: Option<SimTime>,
+    pub held_since: Option<SimTime>,
     pub shape: MessageShape,
     /// The Raft term in the message, which determines its colour. `None` for client traffic.
     pub term: Option<Term>,
@@ -325,8 +317,7 @@ pub enum OutcomeView {
     /// The operation failed and definitely had no effect. Contains the error message.
     Failed(String),
     /// The write may or may not have taken effect, for example after a timeout. Contains the error message.
-    #[doc(alias = "Indeterminate")]
-    Unknown(String),
+    Indeterminate(String),
 }
 
 /// A fragment of rich text, such as the status line or an event description.
@@ -348,8 +339,7 @@ pub struct RecentEvent {
     pub time: SimTime,
     /// Whether the event is important. Minor events are dimmed.
     pub major: bool,
-    #[doc(alias = "description")]
-    pub sentence: Vec<TextSpan>,
+    pub description: Vec<TextSpan>,
 }
 
 /// The Raft logs of all members as a grid, with one row per member and one column per log index.
@@ -389,8 +379,7 @@ pub enum CellState {
     /// The member knows that the entry is committed. Drawn filled.
     Committed,
     /// The entry is on disk, but not known to be committed. Drawn as an outline.
-    #[doc(alias = "Persisted")]
-    Stored,
+    Persisted,
     /// The entry is appended, but not yet fsynced. Drawn as an outline with a gap at the bottom.
     Unsynced,
     /// The member's log ends before this index. Drawn dashed.

@@ -68,13 +68,13 @@ pub(crate) fn build_frame_with_labeller(
         links: fault_views::faulty_links(world),
         unstarted,
         faults: fault_views::timed_fault_views(world, &names),
-        flights: world
+        messages: world
             .messages_in_flight()
             .map(|flight| labelled_flight(flight, world, &names, label))
             .collect(),
         losses: recent_loss_views(session, &names, label),
         clients: client_views(session),
-        sentence: narration.without_emphasis(),
+        status_line: narration.without_emphasis(),
         log: LogMatrix {
             certain: session.summary().certain_index_at(session.position()),
             ..build_matrix(world, (first, last), &names)
@@ -86,9 +86,9 @@ pub(crate) fn build_frame_with_labeller(
 
 fn write_availability(session: &Session) -> WriteAvailability {
     match session.summary().outage_at(session.position()) {
-        None => WriteAvailability::Possible,
+        None => WriteAvailability::Available,
         Some(outage) if outage.is_startup() => WriteAvailability::Starting,
-        Some(outage) => WriteAvailability::NoneFor(outage.duration_us(session.now())),
+        Some(outage) => WriteAvailability::Unavailable(outage.duration_us(session.now())),
     }
 }
 
@@ -121,7 +121,7 @@ fn cluster_vitals(world: &World) -> Vitals {
         voters: voters.len(),
         reachable,
         revision: revisions.max().unwrap_or(1),
-        modified: crate::forms::settings::modified_rule_names(world),
+        disabled_rules: crate::forms::settings::modified_rule_names(world),
         violated: false,
     }
 }

@@ -54,8 +54,8 @@ impl<'a> ValueLabeller<'a> {
         frame.losses.retain(|loss| !loss.flight.label.is_empty());
         // A held message always needs a label, because the user must decide what to do with it.
         let in_flight = session.world().messages_in_flight();
-        for (view, (_, flight)) in frame.flights.iter_mut().zip(in_flight) {
-            if view.stopped.is_some() && view.label.is_empty() {
+        for (view, (_, flight)) in frame.messages.iter_mut().zip(in_flight) {
+            if view.held_since.is_some() && view.label.is_empty() {
                 view.label = frame.names.packet_label(&flight.payload).label;
             }
         }

@@ -23,8 +23,7 @@ pub trait Scene {
     fn end(&self) -> Position;
 
     /// Returns a timeline window that shows the entire scene, with a margin.
-    #[doc(alias = "full_window")]
-    fn whole(&self) -> Window;
+    fn full_window(&self) -> Window;
 
     fn seek(&mut self, to: SimTime);
 
@@ -50,21 +49,18 @@ pub trait Scene {
     fn names(&self) -> Names;
 
     /// Returns a summary of the entire scene, regardless of the playhead.
-    #[doc(alias = "summary")]
-    fn outline(&self) -> &RunSummary;
+    fn summary(&self) -> &RunSummary;
 
     /// Adds what only this kind of scene has to a timeline of its summary.
     fn add_timeline_details(&self, view: &mut TimelineView);
 
     /// Returns the longest time span that the message sequence diagram may show, in microseconds.
-    #[doc(alias = "max_span_us")]
-    fn longest_view_us(&self) -> u64 {
+    fn max_span_us(&self) -> u64 {
         10_000_000
     }
 
     /// Returns the initial time range of the message sequence diagram, or `None` to let the range follow the playhead.
-    #[doc(alias = "initial_window")]
-    fn first_view(&self) -> Option<TimeWindow> {
+    fn initial_window(&self) -> Option<TimeWindow> {
         None
     }
 
@@ -74,32 +70,28 @@ pub trait Scene {
     }
 
     /// Formats a time for display.
-    #[doc(alias = "format_time")]
-    fn clock(&self, at: SimTime) -> String {
+    fn format_time(&self, at: SimTime) -> String {
         at.to_string()
     }
 
     /// Describes a timeline marker in a short clause, such as "infra2 crashed".
-    #[doc(alias = "describe_marker")]
-    fn happening_words(&self, kind: MarkerKind) -> String {
+    fn describe_marker(&self, kind: MarkerKind) -> String {
         self.names().describe_marker(kind)
     }
 
-    /// Describes a timeline marker like [`Scene::happening_words`], taking its cause into account.
+    /// Describes a timeline marker like [`Scene::describe_marker`], taking its cause into account.
     fn marker_text(&self, marker: &Marker) -> String {
-        self.happening_words(marker.what)
+        self.describe_marker(marker.what)
     }
 
     /// Returns alternative labels for an outage on the timeline, longest first.
-    #[doc(alias = "outage_labels")]
-    fn outage_names(&self, outage: &Outage) -> Vec<String> {
+    fn outage_labels(&self, outage: &Outage) -> Vec<String> {
         timeline::outage_texts(outage, self.end().time)
     }
 
     /// Describes a client request and its latency. If the request is still pending at the given time, reports its wait
     /// so far. Returns `None` for an unknown id.
-    #[doc(alias = "describe_request")]
-    fn request_words(&self, _: OperationId, _: SimTime) -> Option<String> {
+    fn describe_request(&self, _: OperationId, _: SimTime) -> Option<String> {
         None
     }
 }
@@ -108,30 +100,28 @@ pub trait Scene {
 impl dyn Scene + '_ {
     /// Lays out the timeline for the time range `window`, `width` pixels wide.
     pub fn timeline(&self, window: Window, width: u32) -> TimelineView {
-        let labels = |outage: &Outage| self.outage_names(outage);
-        let mut view = timeline::lay_out(self.outline(), window, width, self.end().time, &labels);
+        let labels = |outage: &Outage| self.outage_labels(outage);
+        let mut view = timeline::lay_out(self.summary(), window, width, self.end().time, &labels);
         self.add_timeline_details(&mut view);
         view
     }
 
     /// Returns the hover text for position `x` on the timeline: the time, followed by the events at that time.
-    #[doc(alias = "describe_hover")]
-    pub fn under_words(&self, view: &TimelineView, x: u32) -> String {
+    pub fn describe_hover(&self, view: &TimelineView, x: u32) -> String {
         with_timeline_formatter(self, &|texts| {
-            timeline::describe_hover(self.outline(), texts, view, x)
+            timeline::describe_hover(self.summary(), texts, view, x)
         })
     }
 
     /// Describes the playhead position for screen readers, such as `4.120 s of 20.000 s, last: infra2 crashed`. Also
     /// mentions any current outage and the oldest pending request.
-    #[doc(alias = "describe_playhead")]
-    pub fn playhead_words(&self) -> String {
-        let (outline, now) = (self.outline(), self.position().time);
+    pub fn describe_playhead(&self) -> String {
+        let (outline, now) = (self.summary(), self.position().time);
         let text = with_timeline_formatter(self, &|texts| {
             timeline::describe_playhead(outline, texts, now)
         });
         let oldest = timeline::oldest_pending_request(outline, now);
-        match oldest.and_then(|id| self.request_words(id, now)) {
+        match oldest.and_then(|id| self.describe_request(id, now)) {
             Some(request) => format!("{text} · {request}"),
             None => text,
         }
@@ -141,9 +131,9 @@ impl dyn Scene + '_ {
 /// Calls `f` with a `TimelineFormatter` that delegates to the scene's formatting methods.
 fn with_timeline_formatter(scene: &dyn Scene, f: &dyn Fn(&TimelineFormatter) -> String) -> String {
     f(&TimelineFormatter {
-        format_time: &|at| scene.clock(at),
+        format_time: &|at| scene.format_time(at),
         describe_marker: &|marker| scene.marker_text(marker),
-        label_outage: &|outage| scene.outage_names(outage),
+        label_outage: &|outage| scene.outage_labels(outage),
         end: scene.end().time,
     })
 }
@@ -157,7 +147,7 @@ impl Scene for Session {
             MarkerKind::Violated if let Some(writes) = discarded_writes(self.branch_checker()) => {
                 writes.label.to_owned()
             }
-            kind => self.happening_words(kind),
+            kind => self.describe_marker(kind),
         }
     }
 
@@ -169,7 +159,7 @@ impl Scene for Session {
         self.end()
     }
 
-    fn whole(&self) -> Window {
+    fn full_window(&self) -> Window {
         Window::whole(self.latest_end_time())
     }
 
@@ -207,7 +197,7 @@ impl Scene for Session {
         Names::from_world(self.world())
     }
 
-    fn outline(&self) -> &RunSummary {
+    fn summary(&self) -> &RunSummary {
         self.summary()
     }
 
@@ -215,7 +205,7 @@ impl Scene for Session {
         timeline::add_session_details(self, view);
     }
 
-    fn request_words(&self, id: OperationId, now: SimTime) -> Option<String> {
+    fn describe_request(&self, id: OperationId, now: SimTime) -> Option<String> {
         timeline::describe_request(self, id, now)
     }
 

@@ -204,8 +204,8 @@ fn held_link_delivers_in_order_on_release() {
         .map(|(id, _)| id)
         .collect();
     assert!(held.len() >= 2, "only {} held", held.len());
-    let shown = view::frame(&session).flights;
-    let stopped = shown.iter().filter(|flight| flight.stopped.is_some());
+    let shown = view::frame(&session).messages;
+    let stopped = shown.iter().filter(|flight| flight.held_since.is_some());
     assert_eq!(stopped.count(), held.len());
     assert_eq!(
         delivered_and_lost(&session, since, ends, LossReason::Cut),

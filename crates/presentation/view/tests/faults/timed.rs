@@ -69,7 +69,7 @@ fn timed_faults_end_exactly_on_time() {
         let ends = session.now().after(70 * MS);
         let shown = view::frame(&session).faults;
         assert_eq!(shown.len(), 1, "{action:?}");
-        assert_eq!((shown[0].at, shown[0].planned), (ends, false));
+        assert_eq!((shown[0].at, shown[0].scheduled), (ends, false));
         session.advance(70 * MS - 1);
         let state = fault_state(&session, member);
         assert_eq!(state, during, "{action:?} ends too early");
@@ -154,7 +154,7 @@ fn scheduled_action_runs_on_time_or_reports_error() {
     act(&mut session, crash.clone().at(time));
     act(&mut session, crash.clone().at(time));
     assert_eq!(session.world().scheduled_actions().count(), 2);
-    assert!(view::frame(&session).faults[0].planned);
+    assert!(view::frame(&session).faults[0].scheduled);
     session.advance(200 * MS - 1);
     assert!(role(&session, member).is_some());
     session.advance(1);

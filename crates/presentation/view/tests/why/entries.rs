@@ -54,11 +54,11 @@ fn entry_history_has_receive_persist_and_apply_times_per_member() {
         "the leader knows it first"
     );
     for copy in &history.copies {
-        assert_eq!(copy.state, CopyState::Stored);
-        let times = [copy.received, copy.stored, copy.committed, copy.applied];
+        assert_eq!(copy.state, CopyState::Persisted);
+        let times = [copy.received, copy.persisted, copy.committed, copy.applied];
         let steps: Vec<u64> = times.iter().map(|at| at.unwrap().step).collect();
         assert!(steps[0] > called);
-        assert!(copy.stored > copy.received && copy.applied >= copy.committed);
+        assert!(copy.persisted > copy.received && copy.applied >= copy.committed);
     }
 }
 

@@ -54,7 +54,7 @@ fn quorum_stats(session: &Session) -> (usize, usize, Option<usize>) {
 }
 
 fn status_line(session: &Session) -> String {
-    Names::default().plain_text(&frame(session).sentence)
+    Names::default().plain_text(&frame(session).status_line)
 }
 
 #[test]

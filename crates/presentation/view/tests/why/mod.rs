@@ -79,7 +79,7 @@ pub fn assert_rule(why: &Explanation, rule: Rule) {
     let info = rule.info();
     let shown = why.rule.as_ref().expect("a rule");
     assert_eq!(
-        (shown.sentence, shown.section),
+        (shown.description, shown.section),
         (info.sentence, info.section)
     );
 }

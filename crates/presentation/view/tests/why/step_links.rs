@@ -16,11 +16,11 @@ fn random_runs() -> impl Iterator<Item = Session> {
         Profile::Everything,
     ];
     profiles.into_iter().zip(1..).map(|(profile, seed)| {
-        let (members, events, rules) = (5, 2_000, Rules::all());
+        let (members, steps, rules) = (5, 2_000, Rules::all());
         let case = Case {
             seed,
             members,
-            events,
+            steps,
             profile,
             rules,
         };

@@ -7,7 +7,7 @@ mod tests;
 
 pub use shard::{LOST_WRITE_CONDITION, MAX_RUNS, SearchQuery, SearchShard, ShardReport};
 
-use quorum_chaos::{Failure, Outcome, Profile, Stuck};
+use quorum_chaos::{Failure, LivenessFailure, Outcome, Profile};
 use quorum_cluster::{Operation, OperationId};
 use quorum_script::{Condition, lost_write};
 use quorum_sim::SimTime;
@@ -99,8 +99,7 @@ pub struct CounterexampleView {
     /// A text that says how many members and actions the failing run has, and whether it is still being shrunk.
     pub size: String,
     /// The time and description of each action in the run.
-    #[doc(alias = "actions")]
-    pub steps: Vec<(SimTime, String)>,
+    pub actions: Vec<(SimTime, String)>,
     /// Whether shrinking has finished, because no shorter run fails in the same way.
     pub is_shortest: bool,
 }
@@ -134,7 +133,7 @@ impl Search {
                 None => self
                     .shard_reports
                     .iter()
-                    .any(|report| report.next < MAX_RUNS),
+                    .any(|report| report.next_seed < MAX_RUNS),
             }
     }
 
@@ -161,7 +160,7 @@ impl Search {
         let is_new = is_new && finder == Some(thread) || finder != self.shrinking_thread();
         let best = finder.and_then(|finder| self.shard_reports[finder].found.as_ref());
         if let (Some(finder), Some(best), true) = (finder, best, is_new) {
-            self.counterexample = Some((finder, self.query.replay(&best.story)));
+            self.counterexample = Some((finder, self.query.replay(&best.schedule)));
             let condition = self.query.condition.as_ref();
             let session = condition
                 .filter(|condition| condition.text == LOST_WRITE_CONDITION)
@@ -179,7 +178,7 @@ impl Search {
             Some((seed, thread))
         });
         let (seed, thread) = found.min()?;
-        let is_beyond = |report: &ShardReport| report.found.is_some() || report.next > seed;
+        let is_beyond = |report: &ShardReport| report.found.is_some() || report.next_seed > seed;
         self.shard_reports.iter().all(is_beyond).then_some(thread)
     }
 
@@ -212,9 +211,9 @@ impl Search {
     fn counterexample_view(&self) -> Option<CounterexampleView> {
         let (_, outcome) = self.counterexample.as_ref()?;
         let is_shortest = self.shortest_counterexample()?.is_shortest;
-        let actions = &outcome.story.deeds;
+        let actions = &outcome.schedule.actions;
         let size: [(&str, &dyn std::fmt::Display); 2] = [
-            ("members", &outcome.story.options.members),
+            ("members", &outcome.schedule.options.members),
             ("n", &actions.len()),
         ];
         let size_key = match (is_shortest, self.is_stopped) {
@@ -227,7 +226,7 @@ impl Search {
         Some(CounterexampleView {
             failure: self.describe_failure(outcome.failure.as_ref()?),
             size: tr_with(size_key, &size),
-            steps: steps.collect(),
+            actions: steps.collect(),
             is_shortest,
         })
     }
@@ -236,9 +235,9 @@ impl Search {
         let key = match failure {
             Failure::Violated(violation) => {
                 let demand = rules::property_description(violation.property);
-                return format!("{}. {demand}", violation.wording());
+                return format!("{}. {demand}", violation.localize());
             }
-            Failure::Met => {
+            Failure::PredicateMatched => {
                 if let Some(lost) = &self.lost_write {
                     return tr!(
                         "search.write-lost",
@@ -253,10 +252,10 @@ impl Search {
             // A panic ends the thread, so it is never reported.
             Failure::Undecided | Failure::Panicked(_) => key!("search.undecided"),
             Failure::Uncertain(_) => key!("search.uncertain"),
-            Failure::Stuck(Stuck::NoLeader { .. }) => key!("search.no-leader"),
-            Failure::Stuck(Stuck::Unanswered { .. }) => key!("search.unanswered"),
-            Failure::Stuck(Stuck::LogsDiffer { .. }) => key!("search.logs-differ"),
-            Failure::Stuck(Stuck::WatchesBehind { .. }) => key!("search.watches-behind"),
+            Failure::Stuck(LivenessFailure::NoLeader { .. }) => key!("search.no-leader"),
+            Failure::Stuck(LivenessFailure::Unanswered { .. }) => key!("search.unanswered"),
+            Failure::Stuck(LivenessFailure::LogsDiffer { .. }) => key!("search.logs-differ"),
+            Failure::Stuck(LivenessFailure::WatchesBehind { .. }) => key!("search.watches-behind"),
         };
         tr(key).to_owned()
     }

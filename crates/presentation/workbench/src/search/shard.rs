@@ -30,8 +30,7 @@ pub struct SearchQuery {
     pub profile: Profile,
     pub members: usize,
     /// The Raft rule to disable, if any.
-    #[doc(alias = "disabled_rule")]
-    pub without: Option<Rule>,
+    pub disabled_rule: Option<Rule>,
     /// The condition that counts as a failure when it holds. If `None`, all properties are checked instead.
     pub condition: Option<Condition>,
 }
@@ -42,9 +41,9 @@ impl SearchQuery {
         Case {
             seed,
             members: self.members,
-            events: STEPS_PER_RUN,
+            steps: STEPS_PER_RUN,
             profile: self.profile,
-            rules: self.without.map_or(all, |rule| all.without(rule)),
+            rules: self.disabled_rule.map_or(all, |rule| all.without(rule)),
         }
     }
 
@@ -94,8 +93,7 @@ pub struct SearchShard {
 #[derive(Clone, PartialEq, Debug, Default)]
 pub struct ShardReport {
     /// The next seed to try.
-    #[doc(alias = "next_seed")]
-    pub next: u64,
+    pub next_seed: u64,
     /// The number of simulation runs that the thread has tried.
     pub tried: u64,
     /// The total number of simulation steps in the runs tried.
@@ -109,8 +107,7 @@ pub struct Counterexample {
     /// The seed of the original failing run, before shrinking.
     pub seed: u64,
     /// The shortest fault schedule found so far that causes the same kind of failure as the original run.
-    #[doc(alias = "schedule")]
-    pub story: FaultSchedule,
+    pub schedule: FaultSchedule,
     /// Whether shrinking has finished, because no shorter schedule fails in the same way.
     pub is_shortest: bool,
 }
@@ -130,7 +127,7 @@ impl SearchShard {
             query,
             seed_stride: stride,
             report: ShardReport {
-                next: first,
+                next_seed: first,
                 ..ShardReport::default()
             },
             shrinker: None,
@@ -141,7 +138,7 @@ impl SearchShard {
     pub fn has_more(&self) -> bool {
         match &self.report.found {
             Some(found) => !found.is_shortest,
-            None => self.report.next < MAX_RUNS,
+            None => self.report.next_seed < MAX_RUNS,
         }
     }
 
@@ -151,7 +148,9 @@ impl SearchShard {
             Some(shrinker) => {
                 let is_shortest = shrinker.shrink_batch(&self.query);
                 if let Some(found) = &mut self.report.found {
-                    found.story.clone_from(&shrinker.shortest_failing_run.story);
+                    found
+                        .schedule
+                        .clone_from(&shrinker.shortest_failing_run.schedule);
                     found.is_shortest = is_shortest;
                 }
             }
@@ -161,15 +160,15 @@ impl SearchShard {
     }
 
     fn try_next_seed(&mut self) {
-        let seed = self.report.next;
+        let seed = self.report.next_seed;
         let outcome = self.query.simulate_seed(seed);
-        self.report.next += self.seed_stride;
+        self.report.next_seed += self.seed_stride;
         self.report.tried += 1;
         self.report.steps += outcome.steps;
         if let Some(failure) = outcome.failure.clone() {
             self.report.found = Some(Counterexample {
                 seed,
-                story: outcome.story.clone(),
+                schedule: outcome.schedule.clone(),
                 is_shortest: false,
             });
             self.shrinker = Some(Shrinker {
@@ -184,9 +183,9 @@ impl SearchShard {
     pub fn to_task_json(&self) -> String {
         let query = &self.query;
         let profile = Profile::ALL.iter().position(|each| *each == query.profile);
-        let without = query.without.map(|rule| rule.info().name);
+        let without = query.disabled_rule.map(|rule| rule.info().name);
         let condition = query.condition.as_ref().map(|condition| &condition.text);
-        let (next, stride) = (self.report.next, self.seed_stride);
+        let (next, stride) = (self.report.next_seed, self.seed_stride);
         let task = (query.members, profile, without, condition, next, stride);
         serde_json::to_string(&task).unwrap_or_default()
     }
@@ -200,7 +199,7 @@ impl SearchShard {
         let query = SearchQuery {
             profile: *Profile::ALL.get(profile)?,
             members,
-            without: without.and_then(|name| Rule::by_name(&name)),
+            disabled_rule: without.and_then(|name| Rule::by_name(&name)),
             condition: condition.transpose().ok()?.flatten(),
         };
         Some(SearchShard::new(query, first, stride))
@@ -217,8 +216,8 @@ impl Shrinker {
             failure: None,
             ..best.clone()
         };
-        let shorter = shrink(&best.story, &self.failure, |schedule| {
-            if *schedule == best.story {
+        let shorter = shrink(&best.schedule, &self.failure, |schedule| {
+            if *schedule == best.schedule {
                 return best.clone();
             }
             if rejected.contains(schedule) {
@@ -246,23 +245,23 @@ impl Shrinker {
 impl ShardReport {
     pub fn to_json(&self) -> String {
         let found = self.found.as_ref();
-        let found = found.map(|run| (run.seed, encode_schedule(&run.story), run.is_shortest));
-        let report = (self.next, self.tried, self.steps, found);
+        let found = found.map(|run| (run.seed, encode_schedule(&run.schedule), run.is_shortest));
+        let report = (self.next_seed, self.tried, self.steps, found);
         serde_json::to_string(&report).unwrap_or_default()
     }
 
     /// Parses the output of [`ShardReport::to_json`]. Returns `None` if it is invalid.
     pub fn from_json(text: &str) -> Option<ShardReport> {
         type ReportTuple = (u64, u64, u64, Option<(u64, String, bool)>);
-        let (next, tried, steps, found): ReportTuple = serde_json::from_str(text).ok()?;
+        let (next_seed, tried, steps, found): ReportTuple = serde_json::from_str(text).ok()?;
         Some(ShardReport {
-            next,
+            next_seed,
             tried,
             steps,
             found: found.and_then(|(seed, schedule, is_shortest)| {
                 Some(Counterexample {
                     seed,
-                    story: decode_schedule(&schedule)?,
+                    schedule: decode_schedule(&schedule)?,
                     is_shortest,
                 })
             }),
@@ -273,7 +272,7 @@ impl ShardReport {
 /// Encodes a fault schedule in the base64url format of saved runs. The format stores a simulation step number with each
 /// action. A schedule has no step numbers, so the actions are numbered 0, 1, 2 and so on.
 fn encode_schedule(schedule: &FaultSchedule) -> String {
-    let numbered = schedule.deeds.iter().zip(0..);
+    let numbered = schedule.actions.iter().zip(0..);
     let actions = numbered.map(|(timed, step)| RecordedAction {
         step,
         time: timed.time,
@@ -284,7 +283,7 @@ fn encode_schedule(schedule: &FaultSchedule) -> String {
         seed: schedule.seed,
         actions: actions.collect(),
         end: Position {
-            step: schedule.deeds.len() as u64,
+            step: schedule.actions.len() as u64,
             time: schedule.end,
         },
     };
@@ -301,7 +300,7 @@ fn decode_schedule(code: &str) -> Option<FaultSchedule> {
     Some(FaultSchedule {
         options: saved.options,
         seed: saved.seed,
-        deeds: branch.actions.into_iter().map(timed).collect(),
+        actions: branch.actions.into_iter().map(timed).collect(),
         end: SimTime(branch.end.time.0),
     })
 }

@@ -7,7 +7,7 @@ fn query(profile: Profile, members: usize) -> SearchQuery {
     SearchQuery {
         profile,
         members,
-        without: None,
+        disabled_rule: None,
         condition: None,
     }
 }
@@ -46,13 +46,13 @@ fn search_until_found(query: SearchQuery) -> Search {
 #[test]
 fn disabled_rule_yields_a_shrunk_replayable_counterexample() {
     let query = SearchQuery {
-        without: Some(Rule::MajorityQuorum),
+        disabled_rule: Some(Rule::MajorityQuorum),
         ..query(Profile::Everything, 4)
     };
     let (search, reports) = run_search(&query, &[1]);
     assert!(reports > 2, "progress is reported along the way");
     let found = search.progress().found.unwrap();
-    assert!(found.is_shortest && found.steps.len() < 10, "{found:?}");
+    assert!(found.is_shortest && found.actions.len() < 10, "{found:?}");
     let session = search.replay_counterexample().unwrap();
     assert!(!session.branch_violations().is_empty());
 }
@@ -60,7 +60,7 @@ fn disabled_rule_yields_a_shrunk_replayable_counterexample() {
 #[test]
 fn result_is_independent_of_thread_speed() {
     let query = SearchQuery {
-        without: Some(Rule::UpToDateLog),
+        disabled_rule: Some(Rule::UpToDateLog),
         ..query(Profile::Everything, 3)
     };
     let (single, _) = run_search(&query, &[1]);
@@ -73,7 +73,7 @@ fn result_is_independent_of_thread_speed() {
 #[test]
 fn search_with_condition_ignores_other_failures() {
     let query = SearchQuery {
-        without: Some(Rule::MajorityQuorum),
+        disabled_rule: Some(Rule::MajorityQuorum),
         condition: parse_condition(" log has lost write at any ").unwrap(),
         ..query(Profile::Partitions, 3)
     };
@@ -132,7 +132,7 @@ fn with_all_rules_nothing_is_found_and_it_can_be_stopped() {
 #[test]
 fn stopped_search_no_longer_reports_shrinking() {
     let query = SearchQuery {
-        without: Some(Rule::MajorityQuorum),
+        disabled_rule: Some(Rule::MajorityQuorum),
         ..query(Profile::Everything, 4)
     };
     let mut search = search_until_found(query);
@@ -158,7 +158,11 @@ fn restarting_wiped_member_as_existing_loses_acknowledged_write() {
         found.failure.starts_with("An acknowledged write is lost: "),
         "{found:?}"
     );
-    let steps: String = found.steps.iter().map(|(_, text)| text.as_str()).collect();
+    let steps: String = found
+        .actions
+        .iter()
+        .map(|(_, text)| text.as_str())
+        .collect();
     assert!(steps.contains("join the existing cluster"), "{steps}");
     let session = search.replay_counterexample().unwrap();
     assert!(quorum_script::lost_write(session.moment()).is_some());
@@ -180,7 +184,7 @@ fn no_result_text_names_the_tried_faults() {
 fn lost_write_is_named_and_explained_at_the_moment_of_its_loss() {
     use quorum_view::inspector::why::{Topic, explain};
     let query = SearchQuery {
-        without: Some(Rule::UpToDateLog),
+        disabled_rule: Some(Rule::UpToDateLog),
         condition: parse_condition(LOST_WRITE_CONDITION).unwrap(),
         ..query(Profile::Everything, 3)
     };
@@ -193,7 +197,10 @@ fn lost_write_is_named_and_explained_at_the_moment_of_its_loss() {
     let command = format_call(&lost.call);
     assert!(found.failure.contains(&command), "{found:?}");
     assert!(
-        found.steps.iter().any(|(_, step)| step.contains(&command)),
+        found
+            .actions
+            .iter()
+            .any(|(_, step)| step.contains(&command)),
         "{found:?}"
     );
     assert_eq!(search.lost_write(), Some(lost.id));

@@ -18,11 +18,9 @@ enum_table! {
     enum Metric, key: Key {
         /// The total time without write availability, with or without a leader, after the cluster first became
         /// available. It has no value if the cluster never did.
-        #[doc(alias = "Downtime")]
-        Leaderless: key!("what-if.outages");
+        Downtime: key!("what-if.outages");
         /// The number of indeterminate writes, which may or may not have taken effect.
-        #[doc(alias = "IndeterminateWrites")]
-        Unknown: key!("what-if.unknown");
+        IndeterminateWrites: key!("what-if.unknown");
         /// The number of requests that definitely failed and changed nothing.
         Failed: key!("what-if.failed");
         /// The number of times a leader was elected.
@@ -30,8 +28,7 @@ enum_table! {
         /// The median request latency.
         Median: key!("what-if.median");
         /// The 99th percentile of request latency.
-        #[doc(alias = "P99")]
-        Most: key!("what-if.most");
+        P99: key!("what-if.most");
         /// The maximum request latency.
         Slowest: key!("what-if.slowest");
         /// The number of messages sent between members.
@@ -39,8 +36,7 @@ enum_table! {
         /// The number of safety properties that were violated.
         Violated: key!("what-if.violated");
         /// The time from the start of the run until the cluster could first commit writes.
-        #[doc(alias = "StartupTime")]
-        Founding: key!("what-if.start");
+        StartupTime: key!("what-if.start");
     }
 }
 
@@ -51,17 +47,20 @@ impl Metric {
 
     /// Returns whether the results table omits this metric when it is zero.
     pub(super) fn is_hidden_if_zero(self) -> bool {
-        matches!(self, Metric::Failed | Metric::Unknown | Metric::Violated)
+        matches!(
+            self,
+            Metric::Failed | Metric::IndeterminateWrites | Metric::Violated
+        )
     }
 
     /// Formats a value of this metric as a duration (given in microseconds) or as a count.
     pub(super) fn format_value(self, value: u64) -> String {
         match self {
-            Metric::Leaderless
+            Metric::Downtime
             | Metric::Median
-            | Metric::Most
+            | Metric::P99
             | Metric::Slowest
-            | Metric::Founding => format_duration(value),
+            | Metric::StartupTime => format_duration(value),
             _ => value.to_string(),
         }
     }
@@ -99,16 +98,16 @@ impl RunMetrics {
         let later = || outages.iter().skip(1).map(|outage| outage.duration_us(now));
         let violations = violated_properties(session);
         let values = Metric::ALL.map(|metric| match metric {
-            Metric::Leaderless => start.map(|_| later().sum()),
-            Metric::Unknown => Some(requests.unknown_writes),
+            Metric::Downtime => start.map(|_| later().sum()),
+            Metric::IndeterminateWrites => Some(requests.unknown_writes),
             Metric::Failed => Some(requests.failed),
             Metric::Elections => Some(elections),
             Metric::Median => requests.latency_percentile(50),
-            Metric::Most => requests.latency_percentile(99),
+            Metric::P99 => requests.latency_percentile(99),
             Metric::Slowest => requests.latency_percentile(100),
             Metric::Messages => Some(counter.messages),
             Metric::Violated => Some(violations.len() as u64),
-            Metric::Founding => start.map(|at| at.time.0),
+            Metric::StartupTime => start.map(|at| at.time.0),
         });
         let index = |property| Property::ALL.iter().position(|each| *each == property);
         let violations = violations.into_iter().filter_map(|violated| {

@@ -51,19 +51,16 @@ pub struct ComparisonReport {
     /// One line for each setting that differs between the two runs.
     pub changes: Vec<String>,
     /// The safety properties violated in either run, earliest first.
-    #[doc(alias = "violations")]
-    pub broken: Vec<ViolationReport>,
+    pub violations: Vec<ViolationReport>,
     /// A one-sentence summary of the metrics that differ, or of why the runs cannot be compared. May be empty.
-    #[doc(alias = "summary")]
-    pub sentence: String,
+    pub summary: String,
     pub rows: Vec<ComparisonRow>,
     /// A note on how many indeterminate writes took effect. Only present if there are any and one seed was compared.
     pub executed: Option<String>,
     /// The number of seeds finished, and the total number to try.
     pub runs: (usize, usize),
     /// A note that the results omit some seeds, because with those seeds the simulation rejected a replayed action.
-    #[doc(alias = "rejected")]
-    pub refused: Option<String>,
+    pub rejected: Option<String>,
     /// A note that the what-if run postponed the replayed user actions until it had elected its first leader.
     pub delayed: Option<String>,
 }
@@ -72,14 +69,11 @@ pub struct ComparisonReport {
 #[derive(Clone, PartialEq, Debug)]
 pub struct ViolationReport {
     /// The headline, such as "Leader Completeness is violated".
-    #[doc(alias = "title")]
-    pub sentence: String,
+    pub title: String,
     /// A description of what the safety property requires.
-    #[doc(alias = "description")]
-    pub demand: &'static str,
+    pub description: &'static str,
     /// One link for each side of the comparison that violates the property.
-    #[doc(alias = "links")]
-    pub places: Vec<ViolationLink>,
+    pub links: Vec<ViolationLink>,
 }
 
 /// A link to the moment at which one side of a what-if comparison violated a safety property.
@@ -105,17 +99,14 @@ pub struct ViolationMoment {
 /// A row of the what-if results table: one metric for the original run and for the run with changed settings.
 #[derive(Clone, PartialEq, Debug)]
 pub struct ComparisonRow {
-    #[doc(alias = "metric")]
-    pub figure: Metric,
+    pub metric: Metric,
     /// The formatted values of the original run and the what-if run. With several seeds, these are the medians.
-    #[doc(alias = "formatted")]
-    pub written: [String; 2],
+    pub formatted: [String; 2],
     /// Whether the two formatted values differ.
     pub differs: bool,
     /// The metric's value for every seed, as `[original, what-if]`, scaled so that the largest value is 1000. Both
     /// lists are empty if all values are equal.
-    #[doc(alias = "distribution")]
-    pub spread: [Vec<u32>; 2],
+    pub distribution: [Vec<u32>; 2],
 }
 
 impl ViolationMoment {
@@ -154,7 +145,7 @@ impl WhatIf {
             return Err(tr!("what-if.flags").to_owned());
         }
         // Reject invalid settings before simulating anything.
-        Session::new(others.clone(), seed).map_err(|error| error.wording())?;
+        Session::new(others.clone(), seed).map_err(|error| error.localize())?;
         Ok(WhatIf {
             recording: run,
             schedule: ActionSchedule::from_session(session),
@@ -172,7 +163,7 @@ impl WhatIf {
     /// Returns a message if `code` cannot be decoded or [`WhatIf::new`] rejects its settings.
     pub fn decode(session: &Session, code: &str) -> Result<WhatIf, String> {
         let (seeds, settings) = code.split_once(',').unwrap_or(("1", code));
-        let others = Saved::from_text(settings).map_err(|error| error.wording())?;
+        let others = Saved::from_text(settings).map_err(|error| error.localize())?;
         let mut what_if = WhatIf::new(session, &others.options, others.seed)?;
         what_if.set_seed_count(seeds.parse().unwrap_or(1).clamp(1, MAX_SEEDS));
         Ok(what_if)
@@ -203,7 +194,7 @@ impl WhatIf {
     /// Returns a message if the run is too long for a link.
     pub fn share_link(&self) -> Result<String, String> {
         let run = Saved::from(self.recording.clone()).to_link();
-        let run = run.map_err(|error| error.wording())?;
+        let run = run.map_err(|error| error.localize())?;
         Ok(format!("?workbench&compare={}{run}", self.encode()))
     }
 
@@ -314,7 +305,7 @@ impl WhatIf {
         let all = Metric::ALL.map(|metric| comparison_row(metric, &compared));
         let rows = all.into_iter().filter(|_| !compared.is_empty());
         let rows: Vec<ComparisonRow> = rows.flatten().collect();
-        let broken = self.violation_reports();
+        let violations = self.violation_reports();
         let done = self.metrics_by_seed.len();
         let left_out = done - compared.len();
         let late_us = self
@@ -323,15 +314,15 @@ impl WhatIf {
             .map_or(0, |run| run.leader_wait_us);
         ComparisonReport {
             changes: describe_changed_settings(&self.settings_by_side),
-            sentence: if compared.is_empty() {
+            summary: if compared.is_empty() {
                 self.describe_rejected_actions().unwrap_or_default()
             } else {
-                summarize_differences(&rows, broken.is_empty())
+                summarize_differences(&rows, violations.is_empty())
             },
-            broken,
+            violations,
             executed: describe_unknown_writes(&compared),
             runs: (done, self.seed_count),
-            refused: (left_out > 0 && !rows.is_empty())
+            rejected: (left_out > 0 && !rows.is_empty())
                 .then(|| tr!("what-if.left-out", n = left_out, all = done)),
             rows,
             delayed: (late_us > 0).then(|| match done {
@@ -390,9 +381,9 @@ impl WhatIf {
             let links: Vec<ViolationLink> = links.collect();
             let violation = links.first()?.moment.violation;
             let entry = ViolationReport {
-                sentence: violation.description(),
-                demand: rules::property_description(property),
-                places: links,
+                title: violation.description(),
+                description: rules::property_description(property),
+                links: links,
             };
             Some((violation.at, entry))
         });
@@ -445,7 +436,7 @@ fn comparison_row(metric: Metric, measured: &[&[RunMetrics; 2]]) -> Option<Compa
         return None;
     }
     // If one side never became available, the startup time row already reports that.
-    if metric == Metric::Leaderless && all.iter().any(Vec::is_empty) {
+    if metric == Metric::Downtime && all.iter().any(Vec::is_empty) {
         return None;
     }
     let medians = all.each_ref().map(|runs| {
@@ -454,18 +445,18 @@ fn comparison_row(metric: Metric, measured: &[&[RunMetrics; 2]]) -> Option<Compa
         sorted.get(sorted.len() / 2).copied()
     });
     let none = match metric {
-        Metric::Founding => tr!("what-if.never"),
+        Metric::StartupTime => tr!("what-if.never"),
         _ => "–",
     };
-    let written =
+    let formatted =
         medians.map(|median| median.map_or(none.to_owned(), |value| metric.format_value(value)));
     let scale = |value: &u64| (value * 1_000 / max.max(1)) as u32;
     let are_alike = all.iter().flatten().all(|value| *value == max);
     Some(ComparisonRow {
-        figure: metric,
-        differs: written[0] != written[1],
-        written,
-        spread: if are_alike {
+        metric: metric,
+        differs: formatted[0] != formatted[1],
+        formatted,
+        distribution: if are_alike {
             Default::default()
         } else {
             all.map(|runs| runs.iter().map(scale).collect())
@@ -479,7 +470,7 @@ fn describe_unknown_writes(compared: &[&[RunMetrics; 2]]) -> Option<String> {
         return None;
     };
     let [baseline, variant] = both.each_ref().map(|run| run.executed);
-    let is_unknown = |run: &RunMetrics| run.get(Metric::Unknown) > Some(0);
+    let is_unknown = |run: &RunMetrics| run.get(Metric::IndeterminateWrites) > Some(0);
     let text = || tr!("what-if.executed", here = baseline, there = variant);
     both.iter().any(is_unknown).then(text)
 }
@@ -491,9 +482,9 @@ fn summarize_differences(rows: &[ComparisonRow], has_no_violations: bool) -> Str
         return String::new();
     }
     // Safety violations are reported separately, by name.
-    let is_reported = |row: &&ComparisonRow| row.differs && row.figure != Metric::Violated;
+    let is_reported = |row: &&ComparisonRow| row.differs && row.metric != Metric::Violated;
     let different = rows.iter().filter(is_reported).take(3);
-    let texts = different.map(|row| describe_difference(row.figure.name(), &row.written));
+    let texts = different.map(|row| describe_difference(row.metric.name(), &row.formatted));
     let texts: Vec<String> = texts.collect();
     if !texts.is_empty() {
         let texts = texts.join("; ");
@@ -537,8 +528,8 @@ fn describe_changed_settings(
     for section in Section::ALL {
         for field in section.fields() {
             let name = match field {
-                Field::ElectionMost if one_timeout => continue,
-                Field::ElectionLeast if one_timeout => key!("set.election"),
+                Field::MaxElectionTimeout if one_timeout => continue,
+                Field::MinElectionTimeout if one_timeout => key!("set.election"),
                 _ => field.label_key(),
             };
             let name = format!("{}, {}", tr(section.title()), tr(name));

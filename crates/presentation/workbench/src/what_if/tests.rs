@@ -43,12 +43,12 @@ fn slower_elections(factor: u64) -> impl FnOnce(&mut WorldOptions) {
 }
 
 fn find_row(report: &ComparisonReport, metric: Metric) -> Option<&ComparisonRow> {
-    report.rows.iter().find(|row| row.figure == metric)
+    report.rows.iter().find(|row| row.metric == metric)
 }
 
 fn first_seed_values(what_if: &WhatIf, metric: Metric) -> [u64; 2] {
     let both = what_if.metrics_by_seed[&0].as_ref();
-    let both = both.unwrap_or_else(|| panic!("{}", what_if.report().sentence));
+    let both = both.unwrap_or_else(|| panic!("{}", what_if.report().summary));
     let first = |side: usize| both[side].get(metric).unwrap();
     [first(0), first(1)]
 }
@@ -57,14 +57,14 @@ fn first_seed_values(what_if: &WhatIf, metric: Metric) -> [u64; 2] {
 fn longer_election_timeout_increases_downtime() {
     let session = leader_crash_session(5);
     let what_if = compare_with(&session, slower_elections(3), 1);
-    let [baseline, variant] = first_seed_values(&what_if, Metric::Leaderless);
+    let [baseline, variant] = first_seed_values(&what_if, Metric::Downtime);
     assert!(variant > baseline * 2, "{baseline} {variant}");
     let report = what_if.report();
     let changed = ["Elections, election timeout (ms): 450 instead of 150"];
     assert_eq!(report.changes, changed, "the form has one field for it");
-    let summary = &report.sentence;
+    let summary = &report.summary;
     assert!(summary.contains(" instead of "), "{summary}");
-    assert_eq!(report.refused, None);
+    assert_eq!(report.rejected, None);
     assert_eq!(report.runs, (1, 1));
 }
 
@@ -78,7 +78,7 @@ fn leader_crash_waits_for_variant_to_elect_a_leader() {
         assert_eq!(baseline.get(Metric::Elections), Some(2));
         assert_eq!(variant.get(Metric::Elections), Some(2));
         let [baseline, variant] =
-            [baseline, variant].map(|metrics| metrics.get(Metric::Leaderless).unwrap());
+            [baseline, variant].map(|metrics| metrics.get(Metric::Downtime).unwrap());
         assert!(variant > 4 * baseline, "{baseline} {variant}");
     }
     assert!(what_if.report().delayed.is_some());
@@ -91,22 +91,22 @@ fn downtime_excludes_the_first_election() {
     session.act(Action::Crash { member: leader }).unwrap();
     session.advance(1_000_000);
     let what_if = compare_with(&session, slower_elections(4), 1);
-    let [baseline, variant] = first_seed_values(&what_if, Metric::Leaderless);
+    let [baseline, variant] = first_seed_values(&what_if, Metric::Downtime);
     // The session's own outages agree.
     let outages = session.summary().outages().iter();
     let lasted: Vec<u64> = outages
         .map(|outage| outage.duration_us(session.now()))
         .collect();
-    let [start, _] = first_seed_values(&what_if, Metric::Founding);
+    let [start, _] = first_seed_values(&what_if, Metric::StartupTime);
     assert_eq!(lasted, [start, baseline]);
     assert!(variant > baseline);
     // If no leader is ever elected, the table reports that instead of a downtime.
     let never = |options: &mut WorldOptions| options.network.latency_us = 2_000_000;
     let what_if = compare_with(&session, never, 1);
     let report = what_if.report();
-    assert_eq!(find_row(&report, Metric::Leaderless), None);
-    let startup = find_row(&report, Metric::Founding);
-    assert_eq!(startup.unwrap().written[1], "never");
+    assert_eq!(find_row(&report, Metric::Downtime), None);
+    let startup = find_row(&report, Metric::StartupTime);
+    assert_eq!(startup.unwrap().formatted[1], "never");
 }
 
 #[test]
@@ -156,8 +156,8 @@ fn run_with_rejected_actions_is_not_compared() {
         session.act(Action::Crash { member }).unwrap();
     }
     let report = compare_with(&session, |options| options.members = 3, 1).report();
-    assert!(report.sentence.contains("2 of 5"), "{}", report.sentence);
-    assert!(report.sentence.contains(" crashes"), "{}", report.sentence);
+    assert!(report.summary.contains("2 of 5"), "{}", report.summary);
+    assert!(report.summary.contains(" crashes"), "{}", report.summary);
     assert_eq!(report.rows, []);
 }
 
@@ -180,7 +180,7 @@ fn replayed_incident_keeps_its_crash_at_any_timeout() {
             options.raft.election_timeout_max = 2 * timeout;
         };
         let what_if = compare_with(&session, change, 1);
-        let [baseline, variant] = first_seed_values(&what_if, Metric::Leaderless);
+        let [baseline, variant] = first_seed_values(&what_if, Metric::Downtime);
         assert!(variant > baseline, "{timeout}: {baseline} {variant}");
     }
 }
@@ -199,7 +199,7 @@ fn stalled_majority_disks_count_as_downtime() {
     }
     session.advance(1_000_000);
     let what_if = compare_with(&session, |options| options.network.latency_us += 1, 1);
-    let [baseline, _] = first_seed_values(&what_if, Metric::Leaderless);
+    let [baseline, _] = first_seed_values(&what_if, Metric::Downtime);
     assert_eq!(baseline, 50_000);
 }
 
@@ -221,7 +221,7 @@ fn violations_are_listed_in_order_and_link_to_their_moment() {
     let session = figure_8_session();
     let what_if = compare_with(&session, disable_commit_own_term, 1);
     let report = what_if.report();
-    let titles = report.broken.iter().map(|violated| &violated.sentence[..]);
+    let titles = report.violations.iter().map(|violated| &violated.title[..]);
     assert_eq!(
         titles.collect::<Vec<_>>(),
         [
@@ -230,8 +230,8 @@ fn violations_are_listed_in_order_and_link_to_their_moment() {
             "State Machine Safety is violated"
         ]
     );
-    for violated in &report.broken {
-        let [link] = &violated.places[..] else {
+    for violated in &report.violations {
+        let [link] = &violated.links[..] else {
             panic!("only the variant should violate it: {violated:?}");
         };
         assert_eq!(link.name, "in the other run:");
@@ -253,7 +253,7 @@ fn actions_wait_for_a_leader_only_if_there_is_none() {
     // The script acts as soon as the first leader is elected, and the variant elects its leader at the same time.
     let report = compare_with(&figure_8_session(), disable_commit_own_term, 1).report();
     assert_eq!(report.delayed, None);
-    assert!(!find_row(&report, Metric::Founding).unwrap().differs);
+    assert!(!find_row(&report, Metric::StartupTime).unwrap().differs);
 }
 
 #[test]
@@ -261,9 +261,9 @@ fn violation_only_in_baseline_is_reported() {
     let mut session = stale_read_session();
     let what_if = compare_with(&session, |options| options.raft.rules = Rules::all(), 1);
     let report = what_if.report();
-    assert!(!report.broken.is_empty());
-    for violated in &report.broken {
-        let [link] = &violated.places[..] else {
+    assert!(!report.violations.is_empty());
+    for violated in &report.violations {
+        let [link] = &violated.links[..] else {
             panic!("only the baseline should violate it: {violated:?}");
         };
         assert_eq!(link.name, "in this run:");
@@ -271,7 +271,7 @@ fn violation_only_in_baseline_is_reported() {
         assert_eq!(link.text, names::format_seconds(at.time));
     }
     // After the user edits the run, the moment still refers to the run as it was.
-    let moment = report.broken[0].places[0].moment;
+    let moment = report.violations[0].links[0].moment;
     session.seek(quorum_sim::SimTime(1_000_000));
     session.act(Action::Heal).unwrap_err();
     let member = quorum_raft::NodeId(1);
@@ -297,8 +297,8 @@ fn violation_over_many_seeds_reports_run_count() {
             .collect::<Vec<u64>>()
     };
     let compared = what_if.metrics_by_seed.values().flatten().count();
-    for violated in &report.broken {
-        let link = &violated.places[0];
+    for violated in &report.violations {
+        let link = &violated.links[0];
         let seeds = seeds(link.moment.violation.property);
         assert_eq!(link.text, format!("in {} of {compared} runs", seeds.len()));
         let variant = what_if.violation_session(link.moment).unwrap();
@@ -388,8 +388,8 @@ fn unanswered_requests_count_towards_latency() {
     send(&mut session, 0, leader, Request::put("name", "ann"));
     session.advance(9_000_000);
     let metrics = RunMetrics::measure(&session, &metrics::MessageCounter::default());
-    assert_eq!(metrics.get(Metric::Unknown), Some(1));
-    let (slowest, p99) = (metrics.get(Metric::Slowest), metrics.get(Metric::Most));
+    assert_eq!(metrics.get(Metric::IndeterminateWrites), Some(1));
+    let (slowest, p99) = (metrics.get(Metric::Slowest), metrics.get(Metric::P99));
     assert!(slowest > Some(1_000_000), "{metrics:?}");
     assert_eq!(p99, slowest, "one of two is over 1 %");
 }
@@ -428,7 +428,10 @@ fn only_writes_have_an_unknown_outcome() {
     session.act(Action::CutLinks { links }).unwrap();
     session.advance(5_000_000);
     let what_if = compare_with(&session, |options| options.network.latency_us += 1, 1);
-    assert_eq!(first_seed_values(&what_if, Metric::Unknown), [0, 0]);
+    assert_eq!(
+        first_seed_values(&what_if, Metric::IndeterminateWrites),
+        [0, 0]
+    );
     let [failed, _] = first_seed_values(&what_if, Metric::Failed);
     assert!(failed > 10, "{failed}");
     // Failed reads still count towards latency.
@@ -447,7 +450,10 @@ fn write_with_unknown_outcome_may_take_effect() {
     session.act(Action::CutLinks { links }).unwrap();
     session.advance(5_000_000);
     let what_if = compare_with(&session, |options| options.network.latency_us += 1, 1);
-    assert_eq!(first_seed_values(&what_if, Metric::Unknown), [1, 1]);
+    assert_eq!(
+        first_seed_values(&what_if, Metric::IndeterminateWrites),
+        [1, 1]
+    );
     let expected =
         "Of the writes with unknown outcome, 1 took effect in this run and 1 in the other.";
     assert_eq!(what_if.report().executed.as_deref(), Some(expected));
@@ -470,7 +476,10 @@ fn watch_is_excluded_from_latency() {
     session.advance(1_000_000);
     let what_if = compare_with(&session, |options| options.network.latency_us += 1, 1);
     assert!(first_seed_values(&what_if, Metric::Slowest)[0] < 100_000);
-    assert_eq!(first_seed_values(&what_if, Metric::Unknown), [0, 0]);
+    assert_eq!(
+        first_seed_values(&what_if, Metric::IndeterminateWrites),
+        [0, 0]
+    );
 }
 
 #[test]

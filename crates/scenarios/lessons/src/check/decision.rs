@@ -73,7 +73,7 @@ fn divergence_error(
 /// Clears the feedback highlights of every quiz answer except `choice`. Each answer may have its own simulation run, so
 /// its highlights must be checked against that run only.
 fn retain_chosen_feedback_highlights(choice: usize, mut played: PlayedStep) -> PlayedStep {
-    for (other, highlights) in played.replies.iter_mut().enumerate() {
+    for (other, highlights) in played.feedback.iter_mut().enumerate() {
         highlights.retain(|_| other == choice);
     }
     played

@@ -8,7 +8,7 @@ impl Guide {
     /// Reveals one more hint for the task's next goal. Returns `false` if there is none.
     pub fn reveal_hint(&mut self) -> bool {
         let next = self.next_hint_index(|_| false);
-        let next = next.filter(|_| self.phase == StepPhase::Doing);
+        let next = next.filter(|_| self.phase == StepPhase::Solving);
         self.hint_indices.extend(next);
         next.is_some()
     }
@@ -26,7 +26,7 @@ impl Guide {
         let revealed = self.hint_indices.iter().filter_map(|&index| {
             Some(HighlightedText {
                 text: hints.get(index)?,
-                halos: self.played_step().hints.get(index)?,
+                highlights: self.played_step().hints.get(index)?,
             })
         });
         revealed.collect()

@@ -1,7 +1,7 @@
 //! [`Guide`] methods behind the lesson's buttons: next, back, answer, *Show me* and return to the lesson.
 
 use super::StepPhase::{
-    Asking, Doing, Done, Finished, GoingOn, Playing, Reading, Showing, Stopped,
+    Asking, Continuing, Demonstrating, Done, Finished, Playing, Reading, Solving, Stopped,
 };
 use super::{ForwardLabel, Guide};
 use crate::goal_tracker::GoalTracker;
@@ -11,8 +11,8 @@ impl Guide {
     /// Returns the label for the lesson's forward button in the current phase.
     pub fn forward_label(&self) -> ForwardLabel {
         match self.phase {
-            Asking | Playing | GoingOn | Doing | Showing => ForwardLabel::Skip,
-            Stopped if self.next_plays_script() => ForwardLabel::GoOn,
+            Asking | Playing | Continuing | Solving | Demonstrating => ForwardLabel::Skip,
+            Stopped if self.next_plays_script() => ForwardLabel::Continue,
             Reading | Stopped | Done { .. } => ForwardLabel::Next,
             Finished => ForwardLabel::NextLesson,
         }
@@ -35,8 +35,8 @@ impl Guide {
         let (from, stop, plays) = (played.from, played.stop, self.next_plays_script());
         match self.phase {
             Reading if plays => self.start_playback(Playing, from, session),
-            Stopped if plays => self.start_playback(GoingOn, stop, session),
-            Playing | GoingOn | Showing => self.finish_playback(session),
+            Stopped if plays => self.start_playback(Continuing, stop, session),
+            Playing | Continuing | Demonstrating => self.finish_playback(session),
             Stopped if self.rule_off_replay.is_some() => self.open_step(self.step, session),
             Finished => {}
             _ => self.open_step(self.step + 1, session),
@@ -55,7 +55,7 @@ impl Guide {
     }
 
     fn is_past_first_phase(&self) -> bool {
-        !matches!(self.phase, Reading | Asking | Doing)
+        !matches!(self.phase, Reading | Asking | Solving)
     }
 
     /// Opens the lesson step with the given 0-based index. An index past the last step finishes the lesson.
@@ -72,7 +72,7 @@ impl Guide {
         self.phase = match self.step() {
             _ if step > last => Finished,
             current if current.question.is_some() => Asking,
-            current if current.task.is_some() => Doing,
+            current if current.task.is_some() => Solving,
             _ => Reading,
         };
         self.locate_decision(session);
@@ -84,7 +84,7 @@ impl Guide {
 
     /// Returns the current branch and position if the student has acted in the current task.
     fn current_attempt_position(&self, session: &Session) -> Option<(BranchId, Position)> {
-        let is_in_task = matches!(self.phase, Doing | Done { by_learner: true });
+        let is_in_task = matches!(self.phase, Solving | Done { by_student: true });
         let has_acted = self.sandbox.as_ref()?.has_new_actions(session);
         let is_student = is_in_task && has_acted && !self.is_exploring(session);
         is_student.then(|| (session.current_branch(), session.position()))
@@ -117,8 +117,8 @@ impl Guide {
     /// Starts playing the task's reference solution (*Show me*), whose actions are listed in
     /// [`PlayedStep::actions`](crate::PlayedStep::actions).
     pub fn play_solution(&mut self, session: &mut Session) {
-        if self.phase == Doing {
-            self.start_playback(Showing, self.played_step().from, session);
+        if self.phase == Solving {
+            self.start_playback(Demonstrating, self.played_step().from, session);
             self.demo_goal_tracker = Some(GoalTracker::new(session));
         }
     }
@@ -126,8 +126,10 @@ impl Guide {
     /// Returns the session to the moment that the step's text describes. A task restarts from its beginning.
     pub fn return_to_lesson(&mut self, session: &mut Session) {
         match self.phase {
-            Playing | Showing => self.start_playback(self.phase, self.start_position(), session),
-            GoingOn => self.start_playback(self.phase, self.played_step().stop, session),
+            Playing | Demonstrating => {
+                self.start_playback(self.phase, self.start_position(), session)
+            }
+            Continuing => self.start_playback(self.phase, self.played_step().stop, session),
             Finished if self.previous_attempt_position.is_some() => {
                 self.show_previous_attempt(session)
             }

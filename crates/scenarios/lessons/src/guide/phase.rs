@@ -12,19 +12,15 @@ pub enum StepPhase {
     /// Playback has paused after the step's first script block. The feedback for the quiz answer, if any, is shown.
     Stopped,
     /// The step's second script block is playing, after which the next step opens.
-    #[doc(alias = "Continuing")]
-    GoingOn,
+    Continuing,
     /// The student is working on the step's task.
-    #[doc(alias = "Solving")]
-    Doing,
+    Solving,
     /// The task's reference solution is playing (*Show me*).
-    #[doc(alias = "Demonstrating")]
-    Showing,
+    Demonstrating,
     /// The step's task is complete.
     Done {
         /// Whether the student solved the task, as opposed to watching the reference solution.
-        #[doc(alias = "by_student")]
-        by_learner: bool,
+        by_student: bool,
     },
     /// The student has finished the lesson's last step.
     Finished,
@@ -33,7 +29,7 @@ pub enum StepPhase {
 impl StepPhase {
     /// Returns whether the step's script is playing, so that the next phase will follow without user input.
     pub fn is_playing(self) -> bool {
-        matches!(self, Self::Playing | Self::GoingOn | Self::Showing)
+        matches!(self, Self::Playing | Self::Continuing | Self::Demonstrating)
     }
 }
 
@@ -45,8 +41,7 @@ pub enum ForwardLabel {
     /// *Skip*: skips a quiz question, a task or the current playback.
     Skip,
     /// *Watch*: resumes playback after the pause that follows the step's first script block.
-    #[doc(alias = "Continue")]
-    GoOn,
+    Continue,
     /// Opens the next lesson.
     NextLesson,
 }
@@ -58,13 +53,11 @@ pub enum GuideEvent {
     Stopped,
     /// The simulation has paused itself while the student was reading, because the cluster was about to change and
     /// would no longer match the step's text.
-    #[doc(alias = "AutoPaused")]
-    Rested,
+    AutoPaused,
     /// The next step has opened, or the lesson has finished.
     Opened,
     /// Simulated time is no longer frozen, because the student has acted or advanced it.
-    #[doc(alias = "Unfrozen")]
-    Moved,
+    Unfrozen,
     /// A goal of the task has been reached, and more goals remain.
     Reached,
     /// The task is complete.

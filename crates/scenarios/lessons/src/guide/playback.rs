@@ -11,13 +11,13 @@ impl Guide {
         match self.phase {
             StepPhase::Reading
             | StepPhase::Asking
-            | StepPhase::Doing
-            | StepPhase::Done { by_learner: true } => self.start_position(),
+            | StepPhase::Solving
+            | StepPhase::Done { by_student: true } => self.start_position(),
             StepPhase::Playing
             | StepPhase::Stopped
-            | StepPhase::Showing
+            | StepPhase::Demonstrating
             | StepPhase::Done { .. } => played.stop,
-            StepPhase::GoingOn | StepPhase::Finished => played.end,
+            StepPhase::Continuing | StepPhase::Finished => played.end,
         }
     }
 
@@ -27,7 +27,7 @@ impl Guide {
         self.phase = match self.phase {
             // Stop only if there is feedback to show or more of the script to play.
             StepPhase::Playing if self.chosen_answer.is_some() || stop < end => StepPhase::Stopped,
-            StepPhase::Showing => StepPhase::Done { by_learner: false },
+            StepPhase::Demonstrating => StepPhase::Done { by_student: false },
             _ => return self.open_step(self.step + 1, session),
         };
         self.pause_and_fork(session);

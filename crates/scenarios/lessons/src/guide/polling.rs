@@ -14,7 +14,7 @@ impl Guide {
         // In these phases, acting is part of the lesson.
         let may_act = matches!(
             self.phase,
-            StepPhase::Doing | StepPhase::Done { .. } | StepPhase::Finished
+            StepPhase::Solving | StepPhase::Done { .. } | StepPhase::Finished
         );
         let is_deciding = self.phase == StepPhase::Asking && self.decision.is_some();
         match &self.sandbox {
@@ -35,23 +35,29 @@ impl Guide {
         }
         match self.phase {
             StepPhase::Reading | StepPhase::Asking => {
-                let PlayedStep { from, calm_us, .. } = *self.played_step();
+                let PlayedStep {
+                    from,
+                    stable_duration_us,
+                    ..
+                } = *self.played_step();
                 // The answer plays from the step's start. A timer that had run on would look as if a heartbeat had reset it.
                 let is_still =
                     self.phase == StepPhase::Asking && has_disconnected_follower(session.world());
-                let until = from.time.after(if is_still { 0 } else { calm_us });
+                let until = from
+                    .time
+                    .after(if is_still { 0 } else { stable_duration_us });
                 // Pause only once: a student who resumes wants to see more.
                 let pauses = !self.has_auto_paused && session.now() > until;
                 if pauses {
                     self.has_auto_paused = true;
                     session.seek(until);
                 }
-                pauses.then_some(GuideEvent::Rested)
+                pauses.then_some(GuideEvent::AutoPaused)
             }
-            StepPhase::Doing => self.poll_task(session),
-            StepPhase::Done { .. } => self.maybe_unfreeze(session).then_some(GuideEvent::Moved),
-            StepPhase::Playing | StepPhase::GoingOn | StepPhase::Showing => {
-                if self.phase == StepPhase::Showing {
+            StepPhase::Solving => self.poll_task(session),
+            StepPhase::Done { .. } => self.maybe_unfreeze(session).then_some(GuideEvent::Unfrozen),
+            StepPhase::Playing | StepPhase::Continuing | StepPhase::Demonstrating => {
+                if self.phase == StepPhase::Demonstrating {
                     self.update_demo_goals(session);
                 }
                 if self.target_position() > session.position() {
@@ -85,11 +91,11 @@ impl Guide {
         let needed = |hint: &usize| !self.is_hint_obsolete(*hint, session);
         self.hint_indices = self.hint_indices.iter().copied().filter(needed).collect();
         let Some(at) = at.filter(|_| reached > before || reached == all) else {
-            return unfrozen.then_some(GuideEvent::Moved);
+            return unfrozen.then_some(GuideEvent::Unfrozen);
         };
         if reached == all {
             self.solved_run = Some(session.recording().truncated_to(at));
-            self.phase = StepPhase::Done { by_learner: true };
+            self.phase = StepPhase::Done { by_student: true };
             self.freeze = None;
         }
         // Don't freeze if waiting reaches the next goal: the student would have to press Play just to see that.

@@ -14,8 +14,7 @@ pub enum HintOutcome {
     /// A new hint was added to [`Guide::revealed_hints`].
     Hint,
     /// No hint is needed: the next goal will be reached once time advances.
-    #[doc(alias = "Wait")]
-    Time,
+    Wait,
     /// No more hints are available.
     Nothing,
 }
@@ -45,7 +44,7 @@ impl Guide {
 
     /// Returns the lesson's explanation of why the current puzzle attempt looks like a solution but isn't, if any.
     pub fn near_miss(&self, session: &Session) -> Option<&[StyledSpan]> {
-        if self.phase != StepPhase::Doing || self.is_exploring(session) {
+        if self.phase != StepPhase::Solving || self.is_exploring(session) {
             return None;
         }
         let (goal, names) = (self.goals_reached(), &self.played_step().names);
@@ -57,15 +56,15 @@ impl Guide {
 
     /// Returns whether another hint is available for the puzzle's next goal, ignoring hints that are no longer needed.
     pub fn has_hint(&self, session: &Session) -> bool {
-        self.phase == StepPhase::Doing && self.next_needed_hint(session).is_some()
+        self.phase == StepPhase::Solving && self.next_needed_hint(session).is_some()
     }
 
     /// Reveals the puzzle's next hint, unless there is none or waiting alone would reach the next goal.
     pub fn request_hint(&mut self, session: &Session) -> HintOutcome {
         let next = self.next_needed_hint(session);
-        match next.filter(|_| self.phase == StepPhase::Doing) {
+        match next.filter(|_| self.phase == StepPhase::Solving) {
             None => HintOutcome::Nothing,
-            Some(_) if self.waiting_reaches_goal(session) => HintOutcome::Time,
+            Some(_) if self.waiting_reaches_goal(session) => HintOutcome::Wait,
             Some(hint) => {
                 self.hint_indices.push(hint);
                 HintOutcome::Hint

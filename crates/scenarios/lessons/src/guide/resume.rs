@@ -52,7 +52,7 @@ impl Guide {
         let is_in_step = (from..=end).contains(&fork);
         let is_sandbox = match guide.phase {
             // A branch that leaves the lesson's run later includes the task's solution.
-            StepPhase::Doing => fork == from,
+            StepPhase::Solving => fork == from,
             StepPhase::Finished => is_in_step,
             _ => false,
         };

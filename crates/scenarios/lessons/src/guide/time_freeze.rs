@@ -25,7 +25,7 @@ impl Guide {
     /// Freezes simulated time at the playhead if the current task is a puzzle or asks for a freeze with `still until`.
     pub(super) fn maybe_freeze(&mut self, session: &Session) {
         let freezes = match self.phase {
-            StepPhase::Doing => self.unfreeze_condition().is_some() || self.is_puzzle(),
+            StepPhase::Solving => self.unfreeze_condition().is_some() || self.is_puzzle(),
             StepPhase::Done { .. } => self.is_puzzle(),
             _ => false,
         };
@@ -57,7 +57,7 @@ impl Guide {
     /// Returns the condition that unfreezes simulated time, from the task's `still until` line. Returns `None` if any
     /// action unfreezes it: the task has no such line, or is a puzzle whose first goal has been reached.
     fn unfreeze_condition(&self) -> Option<&Condition> {
-        let until = self.task()?.still_until.as_ref();
+        let until = self.task()?.frozen_until.as_ref();
         until.filter(|_| !self.is_puzzle() || self.goals_reached() == 0)
     }
 

@@ -28,7 +28,7 @@ impl Parser<'_> {
             let (bytes, line) = (self.source.line_range(number), self.source.line(number));
             let indent = line.len() - line.trim_start().len();
             let start = bytes.start + indent + 2;
-            let is_right = match line.trim_start().get(..2) {
+            let is_correct = match line.trim_start().get(..2) {
                 Some("+ ") => true,
                 Some("- ") => false,
                 _ if choices.is_empty() => {
@@ -50,15 +50,15 @@ impl Parser<'_> {
             };
             choices.push(Choice {
                 text: self.parse_linkless_spans(start..start + bar),
-                is_right,
-                reply: Text::default(),
+                is_correct,
+                feedback: Text::default(),
             });
             answers.push(self.split_answer(start + bar + FIELD_SEPARATOR.len()..bytes.end));
         }
         // If a line is malformed, don't report follow-up errors for the whole block.
         let is_valid = self.errors.len() == errors;
         let text = self.parse_text(prompt);
-        let right = choices.iter().filter(|choice| choice.is_right).count();
+        let right = choices.iter().filter(|choice| choice.is_correct).count();
         let problem = match (choices.len(), right) {
             _ if text.blocks.is_empty() => "the question is missing; write it above the answers",
             (0 | 1, _) => "a question needs at least two answers",
@@ -77,7 +77,7 @@ impl Parser<'_> {
     pub(super) fn parse_task(&mut self, fence: &Fence) -> Option<(Task, Option<Puzzle>)> {
         let (mut show, mut goals, mut hints) = (Vec::new(), Vec::new(), Vec::new());
         let mut puzzle = Puzzle::default();
-        let mut still_until = None;
+        let mut frozen_until = None;
         // For each hint, the number of goals written above it.
         let mut above = Vec::new();
         for number in self.line_numbers(&fence.body_range) {
@@ -112,7 +112,7 @@ impl Parser<'_> {
                     }
                 }
                 "still" => {
-                    still_until = self.parse_script_fragment(rest_bytes, rest, |words| {
+                    frozen_until = self.parse_script_fragment(rest_bytes, rest, |words| {
                         words.parse_until_condition()
                     });
                 }
@@ -155,7 +155,7 @@ impl Parser<'_> {
             show,
             goals,
             hints,
-            still_until,
+            frozen_until,
         };
         Some((task, fence.is_puzzle.then_some(puzzle)))
     }
@@ -171,7 +171,7 @@ impl Parser<'_> {
         }
         Text {
             blocks,
-            marks: Vec::new(),
+            highlight_targets: Vec::new(),
         }
     }
 

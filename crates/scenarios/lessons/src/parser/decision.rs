@@ -79,7 +79,7 @@ impl Parser<'_> {
                 let message = "`without` needs a member that makes the decision";
                 let help = "begin the question with a line such as: as infra3";
                 self.report(name.clone(), message, help);
-            } else if choice.is_right {
+            } else if choice.is_correct {
                 let help = "use `without` only on answers that start with `- `";
                 self.report(name.clone(), "the correct answer cannot break a rule", help);
             }
@@ -88,7 +88,7 @@ impl Parser<'_> {
             );
         }
         let decider = decider?;
-        if !text.marks.is_empty() || !question.text.marks.is_empty() {
+        if !text.highlight_targets.is_empty() || !question.text.highlight_targets.is_empty() {
             let message =
                 "a decision's text cannot highlight anything, since the cluster view is hidden";
             self.report(decider.clone(), message, "put highlights in the feedback");
@@ -119,10 +119,13 @@ impl Parser<'_> {
         });
         if let [Block::Paragraph(spans)] = &blocks[..] {
             let bold = spans.iter().take_while(|span| span.strong).count();
-            let (rule, mut promise) = (spans[..bold].to_vec(), spans[bold..].to_vec());
-            if let (false, Some(first)) = (rule.is_empty(), promise.first_mut()) {
+            let (rule, mut safety_property) = (spans[..bold].to_vec(), spans[bold..].to_vec());
+            if let (false, Some(first)) = (rule.is_empty(), safety_property.first_mut()) {
                 first.text = first.text.trim_start().to_owned();
-                return Some(Moral { rule, promise });
+                return Some(Moral {
+                    rule,
+                    safety_property,
+                });
             }
         }
         let message = "end a decision with one paragraph: the rule in bold, then the safety property it protects";

@@ -18,7 +18,7 @@ const UI_PART_NAMES: [(&str, UiPart); 10] = [
     ("keys", UiPart::Keys),
     ("timeline", UiPart::Timeline),
     ("console", UiPart::Console),
-    ("futures", UiPart::Futures),
+    ("futures", UiPart::FailureScenarios),
     ("milestones", UiPart::WriteMilestones),
     ("logs-view", UiPart::LogsView),
     ("states-view", UiPart::StatesView),
@@ -140,10 +140,10 @@ impl Parser<'_> {
     pub(super) fn parse_text(&mut self, bytes: Range<usize>) -> Text {
         let mut text = Text::default();
         for section in parse_sections(self.source.text, bytes.clone(), &[]) {
-            let blocks = self.parse_blocks(&section, 0..usize::MAX, &mut text.marks);
+            let blocks = self.parse_blocks(&section, 0..usize::MAX, &mut text.highlight_targets);
             text.blocks.extend(blocks);
         }
-        if text.marks.len() > MAX_HIGHLIGHTS {
+        if text.highlight_targets.len() > MAX_HIGHLIGHTS {
             self.report_too_many_highlights(bytes);
         }
         text
@@ -171,7 +171,7 @@ impl Parser<'_> {
                 target.to_owned()
             };
             let mark = self.parse_script_fragment(at.start + 1..at.end, &target, parse_target)?;
-            return Some(Link::Mark(intern_target(mark, marks)));
+            return Some(Link::Highlight(intern_target(mark, marks)));
         }
         let lesson = url.strip_prefix("../").and_then(|path| {
             let (name, file) = path.split_once('/').unwrap_or((path, ""));
@@ -195,8 +195,8 @@ impl Parser<'_> {
         text: &Text,
         question: Option<&Question>,
     ) {
-        let in_question = question.map_or(0, |question| question.text.marks.len());
-        if text.marks.len() + in_question > MAX_HIGHLIGHTS {
+        let in_question = question.map_or(0, |question| question.text.highlight_targets.len());
+        if text.highlight_targets.len() + in_question > MAX_HIGHLIGHTS {
             self.report_too_many_highlights(heading.byte_range.clone());
         }
     }

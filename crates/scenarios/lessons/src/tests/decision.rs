@@ -160,10 +160,10 @@ fn wrong_answer_plays_with_its_rule_off_then_asks_again() {
     guide.choose_answer(1, &mut session);
     run_until_event(&mut guide, &mut session);
     assert_eq!((guide.broken_rule(), leaders(&session)), (None, vec![1]));
-    assert_eq!(guide.forward_label(), ForwardLabel::GoOn);
+    assert_eq!(guide.forward_label(), ForwardLabel::Continue);
     let moral = guide.moral(1).unwrap();
     assert_eq!(moral.rule.len(), 3);
-    assert_eq!(moral.promise[0].text, "One leader.");
+    assert_eq!(moral.safety_property[0].text, "One leader.");
 }
 
 #[test]

@@ -56,22 +56,22 @@ fn guide_passes_through_reading_question_playback_and_task() {
 
     assert_next_event(&mut guide, &mut session, GuideEvent::Stopped);
     assert_eq!(session.position(), guide.played_step().stop);
-    assert_phase(&guide, StepPhase::Stopped, ForwardLabel::GoOn);
-    let [Highlight::Members(candidate)] = guide.feedback().unwrap().halos else {
+    assert_phase(&guide, StepPhase::Stopped, ForwardLabel::Continue);
+    let [Highlight::Members(candidate)] = guide.feedback().unwrap().highlights else {
         panic!("{:?}", guide.feedback());
     };
     assert_ne!(candidate, &[NodeId(3)], "resolved at the stop position");
 
     guide.next(&mut session);
-    assert_phase(&guide, StepPhase::GoingOn, ForwardLabel::Skip);
+    assert_phase(&guide, StepPhase::Continuing, ForwardLabel::Skip);
     assert_next_event(&mut guide, &mut session, GuideEvent::Opened);
-    assert_eq!((guide.step_index(), guide.phase()), (2, StepPhase::Doing));
+    assert_eq!((guide.step_index(), guide.phase()), (2, StepPhase::Solving));
     assert_eq!(guide.forward_label(), ForwardLabel::Skip);
 
     let new = session.world().leader().unwrap().id();
     put(&mut session, "name", new.0);
     assert_next_event(&mut guide, &mut session, GuideEvent::Done);
-    assert_eq!(guide.phase(), StepPhase::Done { by_learner: true });
+    assert_eq!(guide.phase(), StepPhase::Done { by_student: true });
     assert!(!guide.is_exploring(&session));
     guide.next(&mut session);
     assert_phase(&guide, StepPhase::Finished, ForwardLabel::NextLesson);
@@ -96,7 +96,7 @@ fn time_passes_during_a_question_without_running_the_script() {
     let (mut guide, mut session) = start_at_question();
     let from = guide.played_step().from;
     assert_eq!(session.position(), from);
-    assert_next_event(&mut guide, &mut session, GuideEvent::Rested);
+    assert_next_event(&mut guide, &mut session, GuideEvent::AutoPaused);
     assert!(session.now() >= from.time.after(3_000_000));
     assert!(is_running(&session, 3));
     assert!(!guide.is_exploring(&session));
@@ -147,7 +147,7 @@ fn skip_jumps_to_the_end_of_playback() {
     assert_eq!(session.position(), guide.played_step().stop);
     guide.next(&mut session);
     guide.next(&mut session);
-    assert_eq!((guide.step_index(), guide.phase()), (2, StepPhase::Doing));
+    assert_eq!((guide.step_index(), guide.phase()), (2, StepPhase::Solving));
     guide.back(&mut session);
     assert_eq!((guide.step_index(), guide.phase()), (1, StepPhase::Asking));
     assert_eq!(guide.chosen_answer(), None);
@@ -175,14 +175,14 @@ fn back_leads_to_the_beginning_of_the_step_and_then_to_the_step_before() {
 fn show_me_solves_the_task_and_lists_its_actions() {
     let (mut guide, mut session) = start_at_task(LESSON);
     guide.play_solution(&mut session);
-    assert_eq!(guide.phase(), StepPhase::Showing);
+    assert_eq!(guide.phase(), StepPhase::Demonstrating);
     let [put] = &guide.played_step().actions[..] else {
         panic!("{:?}", guide.played_step().actions);
     };
     assert!(matches!(put.action, Action::Request { .. }));
     assert_eq!(session.next_action().as_ref(), Some(put));
     assert_next_event(&mut guide, &mut session, GuideEvent::Done);
-    assert_eq!(guide.phase(), StepPhase::Done { by_learner: false });
+    assert_eq!(guide.phase(), StepPhase::Done { by_student: false });
     assert_eq!(guide.goals_reached(), 1);
     assert_eq!(guide.solved_run(), None, "there is nothing to submit");
     assert_eq!(guide.forward_label(), ForwardLabel::Next);
@@ -203,7 +203,7 @@ fn show_me_marks_a_goal_only_once_the_script_reaches_it() {
         assert_eq!(guide.goals_reached(), 0);
         session.advance(500_000);
         guide.poll(&mut session);
-        assert_eq!(guide.phase(), StepPhase::Showing);
+        assert_eq!(guide.phase(), StepPhase::Demonstrating);
         assert_eq!(guide.goals_reached(), reached);
         guide.next(&mut session);
         assert_eq!(guide.goals_reached(), reached, "{script}");
@@ -291,7 +291,7 @@ fn resume_restores_task_progress() {
     let position = session.position();
     let mut again = session.save().replay().unwrap();
     let mut resumed = Guide::resume(parse(LESSON), 2, &mut again).unwrap();
-    assert_eq!(resumed.phase(), StepPhase::Doing);
+    assert_eq!(resumed.phase(), StepPhase::Solving);
     assert_eq!(again.position(), position);
     assert!(!resumed.is_exploring(&again));
     assert_eq!(again.branches().count(), 2, "the lesson and the sandbox");
@@ -394,14 +394,14 @@ fn time_is_frozen_until_the_condition_holds_or_it_is_advanced() {
         request: Request::put("nam".to_owned(), "joe"),
     };
     session.act(other).unwrap();
-    assert_eq!(guide.poll(&mut session), Some(GuideEvent::Moved));
+    assert_eq!(guide.poll(&mut session), Some(GuideEvent::Unfrozen));
     assert!(!guide.is_frozen());
     assert_next_event(&mut guide, &mut session, GuideEvent::Done);
 
     guide.back(&mut session);
     assert!(guide.is_frozen(), "a restart freezes time again");
     session.advance(10);
-    assert_eq!(guide.poll(&mut session), Some(GuideEvent::Moved));
+    assert_eq!(guide.poll(&mut session), Some(GuideEvent::Unfrozen));
 
     let first_put = "put nam joe via leader\n";
     let late = lesson.replace(first_put, &format!("{first_put}wait 5ms\n"));
@@ -479,7 +479,7 @@ Who will be the next?
         nodes.map(|node| (node.role(), node.term())).collect()
     };
     let before = roles(&session);
-    assert_next_event(&mut guide, &mut session, GuideEvent::Rested);
+    assert_next_event(&mut guide, &mut session, GuideEvent::AutoPaused);
     assert!(session.position() > guide.played_step().from);
     assert_eq!(roles(&session), before, "no election has started yet");
     session.advance(1_700);

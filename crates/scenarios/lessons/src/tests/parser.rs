@@ -39,8 +39,8 @@ fn spans_keep_their_style_and_link() {
         ]
     );
     assert!(spans[1].strong && spans[3].emphasis && spans[5].code);
-    assert_eq!(spans[1].link, Some(Link::Mark(0)));
-    let target = &lesson.steps[0].text.marks[0];
+    assert_eq!(spans[1].link, Some(Link::Highlight(0)));
+    let target = &lesson.steps[0].text.highlight_targets[0];
     assert!(matches!(target, HighlightTarget::Members(_)));
 }
 
@@ -87,7 +87,7 @@ fn links_target_urls_lessons_and_highlights() {
     };
     let links: Vec<&Link> = spans.iter().filter_map(|span| span.link.as_ref()).collect();
     let (web, lesson) = ("https://etcd.io".to_owned(), "keys".to_owned());
-    let expected = [Link::Web(web), Link::Lesson(lesson), Link::Mark(0)];
+    let expected = [Link::Web(web), Link::Lesson(lesson), Link::Highlight(0)];
     assert_eq!(links, expected.iter().collect::<Vec<_>>());
 }
 

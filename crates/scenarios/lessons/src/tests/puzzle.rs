@@ -62,7 +62,7 @@ fn time_freezes_before_the_first_move_and_at_each_goal() {
     assert_eq!(session.position(), crashed, "time is rewound to the goal");
     assert!(guide.is_frozen() && !guide.is_exploring(&session));
     put(&mut session, "name", 3);
-    assert_eq!(guide.poll(&mut session), Some(GuideEvent::Moved));
+    assert_eq!(guide.poll(&mut session), Some(GuideEvent::Unfrozen));
     assert_next_event(&mut guide, &mut session, GuideEvent::Done);
     assert_eq!(session.position(), guide.solved_run().unwrap().end);
     assert!(guide.is_frozen(), "time freezes at the last goal");
@@ -71,7 +71,7 @@ fn time_freezes_before_the_first_move_and_at_each_goal() {
         (2, 2)
     );
     session.advance(1_000);
-    assert_eq!(guide.poll(&mut session), Some(GuideEvent::Moved));
+    assert_eq!(guide.poll(&mut session), Some(GuideEvent::Unfrozen));
     assert_eq!(session.branches().count(), 2, "the lesson and the sandbox");
 }
 
@@ -79,7 +79,7 @@ fn time_freezes_before_the_first_move_and_at_each_goal() {
 fn time_keeps_running_if_waiting_reaches_the_next_goal() {
     let (mut guide, mut session) = start_puzzle(PUZZLE);
     put(&mut session, "name", 3);
-    assert_eq!(guide.poll(&mut session), Some(GuideEvent::Moved));
+    assert_eq!(guide.poll(&mut session), Some(GuideEvent::Unfrozen));
     crash(&mut session, 1);
     assert_eq!(guide.poll(&mut session), Some(GuideEvent::Reached));
     assert!(!guide.is_frozen());
@@ -99,7 +99,7 @@ fn restart_resets_the_move_count_even_after_resume() {
     assert!(guide.is_frozen(), "a resumed puzzle starts frozen");
     guide.start_again(&mut session);
     assert_eq!(guide.move_count(&session), 0);
-    assert_eq!(guide.phase(), StepPhase::Doing);
+    assert_eq!(guide.phase(), StepPhase::Solving);
     assert_eq!(session.position(), guide.played_step().from);
     assert!(guide.is_frozen() && !guide.has_previous_attempt());
     crash(&mut session, 1);
@@ -147,7 +147,7 @@ fn help_advises_waiting_if_no_move_is_needed() {
     guide.poll(&mut session);
     assert_eq!(guide.request_hint(&session), HintOutcome::Hint);
     put(&mut session, "name", 3);
-    assert_eq!(guide.request_hint(&session), HintOutcome::Time);
+    assert_eq!(guide.request_hint(&session), HintOutcome::Wait);
     assert_eq!(guide.revealed_hints().len(), 1, "no other hint");
 }
 

@@ -18,7 +18,7 @@ pub fn view_details(page: &KeyDetails, names: &Names) -> Html {
                 <button type="button" class="btn ghost icon" aria-label={tr!("keys.close")}
                     onclick={on_click(Message::Select(None))}>{"×"}</button>
             </div>
-            {view_metadata(&page.row.here)}
+            {view_metadata(&page.row.local_state)}
             {for page.value.as_ref().map(view_value)}
             <h2>{tr!("keys.at-members")}</h2>
             {view_differing_replicas(page, names)}
@@ -29,7 +29,7 @@ pub fn view_details(page: &KeyDetails, names: &Names) -> Html {
 }
 
 fn view_metadata(state: &KeyState) -> Html {
-    let KeyState::There {
+    let KeyState::Present {
         created,
         modified,
         version,
@@ -52,9 +52,9 @@ fn view_metadata(state: &KeyState) -> Html {
 fn view_value(value: &FormattedValue) -> Html {
     let kind = value_format_label(value.kind);
     let mut caption = kind.to_owned();
-    if value.left_out > 0 {
+    if value.truncated_bytes > 0 {
         caption += " · ";
-        caption += &tr!("keys.left-out", n = value.left_out);
+        caption += &tr!("keys.left-out", n = value.truncated_bytes);
     }
     html! {
         <>
@@ -67,10 +67,10 @@ fn view_value(value: &FormattedValue) -> Html {
 
 /// Lists the members on which the key differs from the selected member's copy.
 fn view_differing_replicas(page: &KeyDetails, names: &Names) -> Html {
-    if page.row.elsewhere.is_empty() {
+    if page.row.differing_replicas.is_empty() {
         return html! { <p class="faint">{tr!("keys.as-here")}</p> };
     }
-    let others = page.row.elsewhere.iter().map(|other| {
+    let others = page.row.differing_replicas.iter().map(|other| {
         let class = match other.lag {
             DifferenceCause::Conflict => "error",
             DifferenceCause::Behind | DifferenceCause::Ahead => "warn",

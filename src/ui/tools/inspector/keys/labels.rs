@@ -16,7 +16,7 @@ pub fn difference_symbol(lag: DifferenceCause) -> &'static str {
 /// Describes a key on one member: its value and revision, or that it is deleted or absent.
 pub fn describe_key_state(state: &KeyState) -> String {
     match state {
-        KeyState::There {
+        KeyState::Present {
             value, modified, ..
         } => tr!("keys.there", value = value, revision = modified),
         KeyState::Deleted(revision) => tr!("keys.was-deleted", revision = revision),
@@ -31,7 +31,7 @@ pub fn describe_difference(other: &DifferingReplica, names: &Names) -> String {
         DifferenceCause::Ahead => key!("keys.lag.ahead"),
         DifferenceCause::Conflict => key!("keys.lag.conflict"),
     };
-    let (member, state) = (names.member(other.member), describe_key_state(&other.there));
+    let (member, state) = (names.member(other.member), describe_key_state(&other.state));
     tr_with(key, &[("member", &member), ("there", &state)])
 }
 

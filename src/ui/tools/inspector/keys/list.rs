@@ -54,7 +54,7 @@ pub fn KeyList(props: &KeyListProps) -> Html {
         let rows = |pixels: i32| usize::try_from(pixels / ROW_HEIGHT_PX).unwrap_or(0);
         Message::Scrolled(rows(list.scroll_top()), rows(list.client_height()))
     });
-    let open = view.open.as_ref().and_then(|open| open.place);
+    let open = view.open.as_ref().and_then(|open| open.index);
     let indexes = view.first..;
     let rows = indexes
         .zip(&view.rows)
@@ -90,8 +90,8 @@ fn on_keydown(event: KeyboardEvent) {
 /// Renders row `index` of a list of `total` keys. Clicking the row opens or closes the key's details.
 fn view_row(index: usize, total: usize, row: &KeyRow, open: bool, names: &Names) -> Html {
     let key = (!open).then(|| row.key.clone());
-    let (value, revision, class) = match &row.here {
-        KeyState::There {
+    let (value, revision, class) = match &row.local_state {
+        KeyState::Present {
             value, modified, ..
         } => (value.clone(), modified.to_string(), "kv"),
         KeyState::Deleted(revision) => {
@@ -105,7 +105,7 @@ fn view_row(index: usize, total: usize, row: &KeyRow, open: bool, names: &Names)
             aria-selected={open.to_string()} aria-setsize={total.to_string()} aria-posinset={(index + 1).to_string()}
             onclick={on_click(Message::Select(key))}>
             <b>{row.name.clone()}</b><span>{value}</span>
-            {view_difference_badge(&row.elsewhere, names)}
+            {view_difference_badge(&row.differing_replicas, names)}
             <i>{revision}</i>
         </div>
     }

@@ -42,7 +42,7 @@ fn keyboard_moves_selection_through_list() {
         let view = send(&mut state, Message::MoveSelection(rows), &player);
         let open = view.open.as_ref().unwrap();
         assert_eq!(open.row.name, name);
-        assert_eq!(open.place, Some(state.scroll_request.row));
+        assert_eq!(open.index, Some(state.scroll_request.row));
     }
     let view = send(&mut state, Message::Select(None), &player);
     assert!(view.open.is_none());

@@ -124,8 +124,8 @@ impl State {
         let mut from = selected;
         // Skip the markers of cluster actions, since only operations have details.
         while let Some(hit) = diagram.next_target(from, forward) {
-            from = Some(hit.thing);
-            if let (Selectable::Operation(id), true) = (hit.thing, from != selected) {
+            from = Some(hit.target);
+            if let (Selectable::Operation(id), true) = (hit.target, from != selected) {
                 return self.select(id, player);
             }
         }
@@ -136,9 +136,9 @@ impl State {
     fn handle_click(&mut self, at: Point, player: &mut Player) {
         let diagram = self.diagram.as_ref();
         let hit = diagram.and_then(|diagram| diagram.hit_test(at, HIT_RADIUS_PX));
-        match hit.map(|hit| hit.thing) {
+        match hit.map(|hit| hit.target) {
             Some(Selectable::Operation(id)) => self.select_and_seek(id, player),
-            Some(Selectable::Deed(position)) => self.seek(position.time, player),
+            Some(Selectable::Action(position)) => self.seek(position.time, player),
             _ if at.y < self.viewport.plot_scale().vertical_extent().0 => {
                 self.seek(self.viewport.plot_scale().time_at(at.x), player);
             }
@@ -204,7 +204,7 @@ impl State {
             view: self.viewport.time_window,
             size: self.viewport.size,
             prefix: self.prefix.clone(),
-            chosen: self.selected,
+            selected: self.selected,
         };
         let (branch, at, end) = (session.current_branch(), session.position(), session.end());
         let cache_key = Some((branch, at, end, options.clone()));

@@ -24,7 +24,8 @@ static CHART_CONFIG: ChartConfig = ChartConfig {
 pub fn view_panel(state: &State) -> Html {
     let oninput = on_input(Message::SetPrefix);
     let diagram = state.diagram.as_deref();
-    let empty = diagram.is_some_and(|diagram| diagram.lanes.iter().all(|lane| lane.of.is_some()));
+    let empty =
+        diagram.is_some_and(|diagram| diagram.lanes.iter().all(|lane| lane.address.is_some()));
     let chart = ChartProps {
         config: &CHART_CONFIG,
         diagram: state.diagram.clone(),
@@ -70,20 +71,20 @@ fn view_legend(diagram: Option<&Diagram>) -> Html {
     let samples = [
         (ShapeStyle::Write, tr!("clients.legend.write")),
         (ShapeStyle::Operation, tr!("clients.legend.read")),
-        (ShapeStyle::Open, tr!("clients.legend.open")),
-        (ShapeStyle::Refused, tr!("clients.legend.refused")),
+        (ShapeStyle::Indeterminate, tr!("clients.legend.open")),
+        (ShapeStyle::Failed, tr!("clients.legend.refused")),
         (ShapeStyle::Effect, tr!("clients.legend.effect")),
         (ShapeStyle::Contradiction, tr!("clients.legend.against")),
     ];
     let is_visible = |style: ShapeStyle| {
-        diagram.is_some_and(|diagram| diagram.shapes.iter().any(|shape| shape.look == style))
+        diagram.is_some_and(|diagram| diagram.shapes.iter().any(|shape| shape.style == style))
     };
     let samples = samples.into_iter().filter(|(style, _)| is_visible(*style));
     let samples = samples.map(|(style, name)| {
         let class = style.class();
         let shape = match style {
             ShapeStyle::Effect => html! { <path {class} d="M8 1l3.5 4l-3.5 4l-3.5 -4z" /> },
-            ShapeStyle::Open => html! { <path {class} d="M16 1H1V9H16" /> },
+            ShapeStyle::Indeterminate => html! { <path {class} d="M16 1H1V9H16" /> },
             _ => html! { <rect {class} x="1" y="1" width="14" height="8" /> },
         };
         html! { <li><svg class="sequence" width="16" height="10" aria-hidden="true">{shape}</svg>{name}</li> }
@@ -98,9 +99,9 @@ fn view_details(page: &OperationDetails) -> Html {
     };
     let response = if page.unknown {
         let not_known = tr!("clients.not-known");
-        html! { <span class="warn">{format!("{} · {not_known}", page.answer)}</span> }
+        html! { <span class="warn">{format!("{} · {not_known}", page.response)}</span> }
     } else {
-        page.answer.clone().into()
+        page.response.clone().into()
     };
     let why = Navigation::Explain(Some(Topic::Operation(page.id)));
     html! {
@@ -113,13 +114,13 @@ fn view_details(page: &OperationDetails) -> Html {
             <p class="dim">{format!("{} → {}", page.client, page.member)}</p>
             <dl>
                 {time_row(tr!("clients.called"), page.called)}
-                if let Some(time) = page.effect { {time_row(tr!("clients.took-effect"), time)} }
+                if let Some(time) = page.applied_at { {time_row(tr!("clients.took-effect"), time)} }
                 if let Some(time) = page.returned { {time_row(tr!("clients.returned"), time)} }
-                if !page.answer.is_empty() { {name_value_row(tr!("clients.answer"), response)} }
+                if !page.response.is_empty() { {name_value_row(tr!("clients.answer"), response)} }
             </dl>
             <p class="row">
                 {button("btn", tr!("why.page.ask"), why)}
-                if page.against.is_some() {
+                if page.violation.is_some() {
                     <span class="error">{format!("✕ {}", tr!("clients.contradicts"))}</span>
                     {button("btn", tr!("clients.evidence"), Navigation::OpenView(ViewId::Checks))}
                 }

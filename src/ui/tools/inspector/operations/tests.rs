@@ -24,8 +24,8 @@ fn chart_with_two_operations() -> (State, Player) {
 /// Returns the left end of an operation's bar in the chart. Panics if the operation is not drawn.
 fn operation_point(state: &State, id: u64) -> Point {
     let target = Selectable::Operation(OperationId(id));
-    let mut spots = state.diagram.as_ref().unwrap().spots.iter();
-    spots.find(|spot| spot.thing == target).unwrap().from
+    let mut spots = state.diagram.as_ref().unwrap().hit_targets.iter();
+    spots.find(|spot| spot.target == target).unwrap().from
 }
 
 /// Returns whether an operation lies entirely within the chart's time window.
@@ -67,7 +67,7 @@ fn click_selects_operation_and_seeks_to_its_end() {
     send_gesture(&mut state, Gesture::PointerUp(1, at), &mut player);
     let page = state.details.clone().unwrap();
     assert_eq!(Some(player.session.now()), page.returned);
-    assert!(page.effect.is_some() && page.effect <= page.returned);
+    assert!(page.applied_at.is_some() && page.applied_at <= page.returned);
     assert_eq!(
         state.viewport.time_window, view,
         "the chart must not scroll"
@@ -83,8 +83,8 @@ fn keyboard_selects_operations() {
         assert_eq!(state.selected, Some(OperationId(id)));
     }
     let selected = state.selected.map(Selectable::Operation);
-    let spots = &state.diagram.as_ref().unwrap().spots;
-    assert!(spots.iter().any(|spot| Some(spot.thing) == selected));
+    let spots = &state.diagram.as_ref().unwrap().hit_targets;
+    assert!(spots.iter().any(|spot| Some(spot.target) == selected));
     let now = player.session.now();
     send_gesture(&mut state, Gesture::SeekToSelected, &mut player);
     assert!(player.session.now() < now);
@@ -111,7 +111,7 @@ fn auto_fit_keeps_old_operations_visible() {
     send_gesture(&mut state, Gesture::Resize(400.0, 300.0), &mut player);
     assert!(is_visible(&state, &player, 1) && is_visible(&state, &player, 2));
     let shapes = state.diagram.as_ref().unwrap().shapes.iter();
-    let writes = shapes.filter(|shape| shape.look == quorum_view::sequence::ShapeStyle::Write);
+    let writes = shapes.filter(|shape| shape.style == quorum_view::sequence::ShapeStyle::Write);
     assert_eq!(writes.count(), 2);
     put(&mut player, "later");
     advance(&mut player, 200_000);

@@ -39,21 +39,24 @@ pub fn view(certainty: &CertaintyDiagram) -> Html {
         CertaintyStatus::Open => "open",
         CertaintyStatus::Gone => "gone",
     };
-    let caption = if certainty.futures.is_empty() {
-        let all = certainty.shares.last().map_or(0, |share| share.all);
+    let caption = if certainty.failure_scenarios.is_empty() {
+        let all = certainty
+            .survival_counts
+            .last()
+            .map_or(0, |share| share.all);
         tr!("certain.futures-many", all = all)
     } else {
         tr!("certain.futures").to_owned()
     };
     html! {
         <div class="sect certainty" data-testid="certainty" data-verdict={verdict}>
-            if certainty.is_empty {
+            if certainty.is_noop {
                 <p>{tr!("why.life.noop")}</p>
             } else {
                 <p><code>{certainty.command.clone()}</code></p>
             }
             <p class="dim">{certainty.about.clone()}</p>
-            <h2 class="verdict">{certainty.answer.clone()}</h2>
+            <h2 class="verdict">{certainty.headline.clone()}</h2>
             <p>{certainty.remark.clone()}</p>
             {view_chart(certainty)}
             <p class="faint small">{caption}</p>
@@ -63,7 +66,7 @@ pub fn view(certainty: &CertaintyDiagram) -> Html {
 
 /// Renders the events in the life of a write, each with a button that seeks to it.
 pub fn view_event_list(certainty: &CertaintyDiagram, names: &Names) -> Html {
-    let events = certainty.told.iter().map(|event| {
+    let events = certainty.events.iter().map(|event| {
         html! {
             <li>{button("moment", event.ms.clone(), Message::SeekTime(event.at))}<span>{view_spans(&event.sentence, names)}</span></li>
         }
@@ -82,27 +85,30 @@ fn x_at(axis: &LogScaleTimeAxis, us: u64) -> f64 {
 
 pub fn view_chart(certainty: &CertaintyDiagram) -> Html {
     let axis = &certainty.axis;
-    let rows = match certainty.futures.len() {
+    let rows = match certainty.failure_scenarios.len() {
         0 => AREA_PLOT_HEIGHT,
         rows => rows as f64 * ROW_HEIGHT,
     };
     let (end, height) = (TOP_MARGIN + rows, TOP_MARGIN + rows + BOTTOM_MARGIN);
-    let decided = certainty.shares.last().map_or(0, |share| share.from_us);
+    let decided = certainty
+        .survival_counts
+        .last()
+        .map_or(0, |share| share.from_us);
     let default_time = axis.begin.after(decided);
-    let certain = certainty.marks.iter().find(|mark| mark.is_certain);
+    let certain = certainty.milestones.iter().find(|mark| mark.is_certain);
     let certain_x = certain.map_or(CHART_WIDTH, |mark| x_at(axis, mark.at_us));
-    let scenarios = certainty.futures.iter().enumerate();
+    let scenarios = certainty.failure_scenarios.iter().enumerate();
     let scenarios = scenarios.map(|(index, scenario)| {
         let y = TOP_MARGIN + index as f64 * ROW_HEIGHT;
         view_scenario_row(scenario, axis, y, certain_x, default_time)
     });
     html! {
-        <svg class="futures" viewBox={format!("0 0 {CHART_WIDTH} {height}")} role="group" aria-label={certainty.answer.clone()}>
-            <text class="without" x="0" y="11">{if certainty.futures.is_empty() { "" } else { tr!("certain.without") }}</text>
-            {for view_survival_counts(&certainty.shares, axis)}
+        <svg class="futures" viewBox={format!("0 0 {CHART_WIDTH} {height}")} role="group" aria-label={certainty.headline.clone()}>
+            <text class="without" x="0" y="11">{if certainty.failure_scenarios.is_empty() { "" } else { tr!("certain.without") }}</text>
+            {for view_survival_counts(&certainty.survival_counts, axis)}
             {for scenarios}
-            if certainty.futures.is_empty() {
-                <path class="stays" d={area_path(&certainty.shares, axis, end)} />
+            if certainty.failure_scenarios.is_empty() {
+                <path class="stays" d={area_path(&certainty.survival_counts, axis, end)} />
                 <path class="lost" d={format!("M{PLOT_LEFT} {end}H{CHART_WIDTH}")} />
             }
             {for view_markers(certainty, end)}
@@ -117,14 +123,17 @@ fn view_survival_counts(shares: &[SurvivalCount], axis: &LogScaleTimeAxis) -> Ve
     let mut labels = Vec::new();
     let width = |text: &str| text.chars().count() as f64 * CHAR_WIDTH;
     // Skip the period before any member has persisted the entry.
-    let first = shares.iter().take_while(|share| share.kept == 0).count();
+    let first = shares
+        .iter()
+        .take_while(|share| share.survived == 0)
+        .count();
     for share in shares[first..].iter().rev() {
-        let long_text = tr!("certain.share", kept = share.kept, all = share.all);
+        let long_text = tr!("certain.share", kept = share.survived, all = share.all);
         let anchor = x_at(axis, share.from_us);
         let text = if labels.is_empty() || anchor + width(&long_text) <= max_x {
             long_text
         } else {
-            share.kept.to_string()
+            share.survived.to_string()
         };
         let from = anchor.min(max_x - width(&text));
         // A label shifted too far from its time would be misleading.
@@ -132,7 +141,7 @@ fn view_survival_counts(shares: &[SurvivalCount], axis: &LogScaleTimeAxis) -> Ve
             continue;
         }
         max_x = from - CHAR_WIDTH;
-        let survives_all = share.kept == share.all;
+        let survives_all = share.survived == share.all;
         let class = if survives_all { "all" } else { "some" };
         labels.push(html! { <text {class} x={format!("{from:.1}")} y="11">{text}</text> });
     }
@@ -150,7 +159,11 @@ fn view_scenario_row(
     certain_x: f64,
     default_time: SimTime,
 ) -> Html {
-    let without: Vec<String> = scenario.without.iter().map(NodeId::to_string).collect();
+    let without: Vec<String> = scenario
+        .failed_members
+        .iter()
+        .map(NodeId::to_string)
+        .collect();
     let label = if without.is_empty() {
         tr!("certain.nobody").to_owned()
     } else {
@@ -160,7 +173,7 @@ fn view_scenario_row(
         let (x, width) = (format!("{from:.1}"), format!("{:.1}", to - from));
         html! { <rect {class} {x} y={format!("{:.1}", y + 2.0)} {width} height={BAR_HEIGHT.to_string()} /> }
     };
-    let bars = scenario.kept.iter().map(|(from, to)| {
+    let bars = scenario.survival_intervals.iter().map(|(from, to)| {
         let from = x_at(axis, *from);
         let to = to.map_or(CHART_WIDTH, |to| x_at(axis, to));
         // Until the write is certain, it can still be lost in another scenario.
@@ -172,7 +185,7 @@ fn view_scenario_row(
             </>
         }
     });
-    let (axis, group) = (*axis, scenario.without.clone());
+    let (axis, group) = (*axis, scenario.failed_members.clone());
     let play = move |at| dispatcher().emit(Message::PlayFailureScenario(at, group.clone()));
     let onclick = {
         let play = play.clone();
@@ -210,7 +223,7 @@ fn time_at_pointer(event: &MouseEvent, axis: &LogScaleTimeAxis) -> Option<SimTim
 fn area_path(shares: &[SurvivalCount], axis: &LogScaleTimeAxis, end: f64) -> String {
     let mut path = format!("M{PLOT_LEFT} {end}");
     for share in shares {
-        let y = end - AREA_PLOT_HEIGHT * share.kept as f64 / share.all.max(1) as f64;
+        let y = end - AREA_PLOT_HEIGHT * share.survived as f64 / share.all.max(1) as f64;
         path += &format!("H{:.1}V{y:.1}", x_at(axis, share.from_us));
     }
     path + &format!("H{CHART_WIDTH}V{end}Z")
@@ -218,8 +231,16 @@ fn area_path(shares: &[SurvivalCount], axis: &LogScaleTimeAxis, end: f64) -> Str
 
 /// Renders a vertical line for each time marker, labeled below the chart. Overlapping labels are moved apart, and their
 /// lines bend to reach them.
-fn view_markers(CertaintyDiagram { marks, axis, .. }: &CertaintyDiagram, end: f64) -> Vec<Html> {
-    let mut label_xs: Vec<f64> = marks.iter().map(|mark| x_at(axis, mark.at_us)).collect();
+fn view_markers(
+    CertaintyDiagram {
+        milestones, axis, ..
+    }: &CertaintyDiagram,
+    end: f64,
+) -> Vec<Html> {
+    let mut label_xs: Vec<f64> = milestones
+        .iter()
+        .map(|mark| x_at(axis, mark.at_us))
+        .collect();
     for i in 0..label_xs.len() {
         let min_x = match i {
             0 => PLOT_LEFT + LABEL_SPACING / 2.0,
@@ -233,7 +254,7 @@ fn view_markers(CertaintyDiagram { marks, axis, .. }: &CertaintyDiagram, end: f6
         max_x = *x - LABEL_SPACING;
     }
     let y = format!("{:.1}", end + 21.0);
-    let markers = marks.iter().zip(label_xs).map(|(mark, middle)| {
+    let markers = milestones.iter().zip(label_xs).map(|(mark, middle)| {
         let class = if mark.is_certain { "sure" } else { "learns" };
         let (from, top) = (x_at(axis, mark.at_us), TOP_MARGIN - 4.0);
         let (bend, bottom) = (end + 1.0, end + 10.0);

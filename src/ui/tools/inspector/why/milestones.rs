@@ -17,10 +17,10 @@ pub fn view_milestones(state: &State, names: &Names) -> Html {
 }
 
 fn view_before_and_after_certain(certainty: &CertaintyDiagram, names: &Names) -> Html {
-    let certain = certainty.marks.iter().find(|mark| mark.is_certain);
+    let certain = certainty.milestones.iter().find(|mark| mark.is_certain);
     let since = certain.map(|mark| certainty.axis.begin.after(mark.at_us));
     let is_before = |event: &EntryEvent| since.is_none_or(|since| event.at < since);
-    let events = &certainty.told;
+    let events = &certainty.events;
     let (before, after) = events.split_at(events.partition_point(is_before));
     let period = |class: &'static str, heading: &str, events: &[EntryEvent]| {
         let events = events.iter().map(|event| {
@@ -33,7 +33,7 @@ fn view_before_and_after_certain(certainty: &CertaintyDiagram, names: &Names) ->
             <p><code>{certainty.command.clone()}</code></p>
             if certainty.verdict == CertaintyStatus::Certain {
                 {period("at-risk", tr!("certain.may-be-lost"), before)}
-                {period("safe", &certainty.answer, after)}
+                {period("safe", &certainty.headline, after)}
             } else {
                 {period("at-risk", &certainty.remark, before)}
             }

@@ -25,7 +25,7 @@ pub fn view_panel(state: &State, names: &Names) -> Html {
 pub fn view_latest_write_chart(state: &State) -> Html {
     let content = match &state.latest_write_certainty.certainty {
         Some(certainty) => html! {
-            <><p><code>{certainty.command.clone()}</code>{" "}<b>{certainty.answer.clone()}</b></p>{certainty_chart::view_chart(certainty)}</>
+            <><p><code>{certainty.command.clone()}</code>{" "}<b>{certainty.headline.clone()}</b></p>{certainty_chart::view_chart(certainty)}</>
         },
         None => html! { <p class="faint">{tr!("certain.no-write")}</p> },
     };
@@ -158,7 +158,7 @@ fn view_time_link(at: Position) -> Html {
 fn view_rule(rule: &RuleView) -> Html {
     html! {
         <div class="why-rule" data-testid="why-rule">
-            <p>{rule.sentence}</p>
+            <p>{rule.description}</p>
             <p class="faint">{tr!("why.page.rule", section = rule.section, property = rule.property)}</p>
             if let Some(without) = rule.off {
                 <p class="warn">{"⚠ "}{tr!("why.page.rule-off", without = without)}</p>

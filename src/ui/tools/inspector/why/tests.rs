@@ -80,7 +80,7 @@ fn scenario_forks_branch_with_power_failure_and_lost_members() {
     let certainty = state.queried_entry_certainty.certainty.clone().unwrap();
     // The leader alone has the entry on its disk, and never returns.
     let leader = player.session.world().leader().unwrap().id();
-    let (main, at) = (player.session.current_branch(), certainty.told[1].at);
+    let (main, at) = (player.session.current_branch(), certainty.events[1].at);
     let scenario = Message::PlayFailureScenario(at, vec![leader]);
     send(&mut state, scenario, &mut player);
     assert_ne!(player.session.current_branch(), main);

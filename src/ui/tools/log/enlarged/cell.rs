@@ -104,7 +104,7 @@ pub fn abbreviate_labels(logs: &LogsView) -> Abbreviations {
 fn fitted_value(entry: &LogCell, abbreviations: &Abbreviations, width: f64) -> String {
     let mut entry = entry.clone();
     if entry.state == CellState::Unsynced {
-        entry.state = CellState::Stored;
+        entry.state = CellState::Persisted;
     }
     truncate(
         &cell_text(&entry, abbreviations),

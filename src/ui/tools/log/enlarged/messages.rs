@@ -42,7 +42,7 @@ impl Memo for MovingMessage {
         let path = MessagePath {
             sent_at: message.flight.sent,
             arrives_at: message.flight.arrives,
-            held_since: message.flight.stopped,
+            held_since: message.flight.held_since,
             start_point: Point::new(0.0, message.from_top),
             end_point: Point::new(0.0, message.to_top),
             max_progress: 1.0,

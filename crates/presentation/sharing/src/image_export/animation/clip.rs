@@ -56,7 +56,7 @@ impl CaptionedScript {
                 outline.end_of(index),
                 outline.view_of(index).unwrap_or_default(),
             )),
-            ..Caption::new(step.from, text)
+            ..Caption::new(step.start, text)
         });
         CaptionedScript::new(captions.collect(), branch, outline.timeline.end)
             .with_title(&outline.title)

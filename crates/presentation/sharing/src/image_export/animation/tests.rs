@@ -503,7 +503,7 @@ fn every_caption_is_shown_in_order_for_its_reading_time() {
     let run = CaptionedRun::built_in("leader-crash").unwrap();
     let steps = run.outline.timeline.steps.iter().zip(&run.outline.captions);
     let captions: Vec<Caption> = steps
-        .map(|(step, text)| Caption::new(step.from, text))
+        .map(|(step, text)| Caption::new(step.start, text))
         .collect();
     let end = run.outline.timeline.end;
     let script = CaptionedScript::new(captions.clone(), run.session.current_branch(), end);
@@ -553,13 +553,13 @@ fn every_caption_is_shown_in_order_for_its_reading_time() {
 fn own_action_in_or_after_a_scenario_starts_an_animation_without_captions() {
     let run = CaptionedRun::built_in("leader-crash").unwrap();
     let (branch, timeline) = (run.session.current_branch(), &run.outline.timeline);
-    for at in [timeline.steps[2].from, timeline.end] {
+    for at in [timeline.steps[2].start, timeline.end] {
         let mut session = run.session.clone();
         session.seek_position(at);
         partition(&mut session);
         session.seek_step(0);
         let script = CaptionedScript::new(
-            vec![Caption::new(timeline.steps[0].from, "Text")],
+            vec![Caption::new(timeline.steps[0].start, "Text")],
             branch,
             timeline.end,
         );

@@ -99,7 +99,7 @@ pub fn show_values(frame: &mut Frame, key: &str, overwritten: &[OverwrittenEntry
             let mut old = overwritten.iter();
             if let Some(old) = old.find(|old| (old.member, old.index.0) == (row.member, index)) {
                 *cell = LogCell {
-                    state: CellState::Stored,
+                    state: CellState::Persisted,
                     term: old.term,
                     label: frame.names.entry_label(&old.entry),
                 };

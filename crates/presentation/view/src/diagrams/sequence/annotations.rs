@@ -163,9 +163,9 @@ pub(super) fn draw_partition_sides(diagram: &mut Diagram, session: &Session, plo
     let Some(current) = current.filter(|it| it.from.time <= plot.view.to()) else {
         return;
     };
-    let is_member = |lane: &&LaneView| matches!(lane.of, Some(Address::Member(_)));
+    let is_member = |lane: &&LaneView| matches!(lane.address, Some(Address::Member(_)));
     let lanes: Vec<LaneView> = diagram.lanes.iter().filter(is_member).cloned().collect();
-    let index_of = |address| lanes.iter().position(|lane| lane.of == Some(address));
+    let index_of = |address| lanes.iter().position(|lane| lane.address == Some(address));
     // For each lane, whether a working link crosses the gap below it.
     let mut is_crossed = vec![false; lanes.len()];
     for ((from, to), link) in session.world().links() {
@@ -180,7 +180,7 @@ pub(super) fn draw_partition_sides(diagram: &mut Diagram, session: &Session, plo
         if !is_crossed {
             let left = plot.x(current.from.time).max(GUTTER_WIDTH);
             let line = horizontal_line(left, plot.width, (pair[0].y + pair[1].y) / 2.0);
-            diagram.add_shape(ShapeStyle::Refused, line, None);
+            diagram.add_shape(ShapeStyle::Failed, line, None);
         }
     }
 }

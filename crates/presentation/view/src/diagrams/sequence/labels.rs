@@ -112,10 +112,13 @@ impl LabelPlacer {
     /// Draws the candidates that find a position clear of the text already in the diagram. The first label of a
     /// broadcast is placed before any repeat, so that each kind of message is named.
     pub fn draw(mut self, diagram: &mut Diagram, style: ShapeStyle) {
-        let texts = diagram.shapes.iter().filter_map(|shape| match &shape.form {
-            Geometry::Text(at, text) => Some(text_bounds(*at, text)),
-            _ => None,
-        });
+        let texts = diagram
+            .shapes
+            .iter()
+            .filter_map(|shape| match &shape.geometry {
+                Geometry::Text(at, text) => Some(text_bounds(*at, text)),
+                _ => None,
+            });
         let mut taken: Vec<Rect> = texts.collect();
         let first_label = diagram.shapes.len();
         let mut minor_areas: Vec<Rect> = Vec::new();
@@ -130,7 +133,7 @@ impl LabelPlacer {
         for label in self.candidates {
             let is_minor = label.priority == LabelPriority::Minor;
             let is_limited = matches!(label.priority, LabelPriority::Lost | LabelPriority::Major);
-            let is_repeat = |shape: &&Shape| matches!(&shape.form, Geometry::Text(at, text) if label.repeats_label(*at, text));
+            let is_repeat = |shape: &&Shape| matches!(&shape.geometry, Geometry::Text(at, text) if label.repeats_label(*at, text));
             if is_limited
                 && diagram.shapes[first_label..]
                     .iter()

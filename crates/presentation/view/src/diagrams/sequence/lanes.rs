@@ -122,7 +122,7 @@ fn lay_out_lanes(session: &Session, options: &DiagramOptions, plot: &Plot) -> Ve
     let all: Vec<(Address, String)> = clients.chain(members).collect();
     let count = all.len();
     let lane = |(index, (of, name)): (usize, (Address, String))| LaneView {
-        of: Some(of),
+        address: Some(of),
         name,
         y: plot.lane_y(index, count),
         term: match of {
@@ -163,7 +163,7 @@ fn draw_partitions(
         }
         let (left, right) = (plot.clamped_x(from), interval_end_x(now, plot, to, edge));
         let band = Geometry::Rect(Point::new(left, top), right - left, bottom - top);
-        diagram.add_shape(ShapeStyle::Cut, band, None);
+        diagram.add_shape(ShapeStyle::Partition, band, None);
     }
 }
 
@@ -219,7 +219,7 @@ fn draw_client_lanes(
 ) {
     let mut labels = LabelPlacer::default();
     for lane in diagram.lanes.clone() {
-        if let Some(Address::Client(_)) = lane.of {
+        if let Some(Address::Client(_)) = lane.address {
             let line = horizontal_line(GUTTER_WIDTH, edge, lane.y);
             diagram.add_shape(ShapeStyle::Client, line, None);
         }

@@ -73,7 +73,7 @@ pub(super) fn draw(
             arrows.push((arrow, packet, priority));
         }
     }
-    diagram.left_out = arrows.len().saturating_sub(MAX_MESSAGES);
+    diagram.omitted = arrows.len().saturating_sub(MAX_MESSAGES);
     // For each priority, the rank of its next message: all higher-priority messages, plus its own drawn so far.
     let mut before = [0; LabelPriority::Minor as usize + 1];
     for (_, _, priority) in &arrows {
@@ -88,9 +88,9 @@ pub(super) fn draw(
             continue;
         }
         let (label, is_bold) = (arrow_label(&names, &packet), carries_entries(&packet));
-        let drawn = diagram.spots.len();
+        let drawn = diagram.hit_targets.len();
         arrow.draw_weighted(diagram, label, priority, plot, &mut labels, is_bold);
-        let spot = diagram.spots.get(drawn);
+        let spot = diagram.hit_targets.get(drawn);
         transcript.extend(spot.map(|spot| (arrow.sent_at, spot.description.clone())));
     }
     labels.draw(diagram, ShapeStyle::Label);
@@ -234,7 +234,7 @@ impl MessageArrow {
             _ => arrival,
         };
         let style = match (self.status, label.shape) {
-            (DeliveryStatus::InFlight, _) => ShapeStyle::Flying,
+            (DeliveryStatus::InFlight, _) => ShapeStyle::InFlight,
             (_, MessageShape::Request) => ShapeStyle::Request,
             _ => ShapeStyle::Reply,
         };
@@ -273,8 +273,8 @@ impl MessageArrow {
             DeliveryStatus::InFlight => at.x <= diagram.playhead,
         });
         labels.propose_any(priority, &positions, label.label, label.term, plot);
-        diagram.spots.push(HitTarget {
-            thing: Selectable::Message(self.message_id),
+        diagram.hit_targets.push(HitTarget {
+            target: Selectable::Message(self.message_id),
             from: left,
             to: right,
             description,

@@ -59,11 +59,9 @@ pub struct Diagram {
     /// The shapes in drawing order, from back to front.
     pub shapes: Vec<Shape>,
     /// The elements that the user can select, in time order.
-    #[doc(alias = "hit_targets")]
-    pub spots: Vec<HitTarget>,
+    pub hit_targets: Vec<HitTarget>,
     /// The number of messages in the visible time range that are omitted because there are too many to draw.
-    #[doc(alias = "omitted")]
-    pub left_out: usize,
+    pub omitted: usize,
     /// The x coordinate of the playhead.
     pub playhead: f64,
     /// The height that the diagram needs, in pixels, or 0 if it adapts to any height.
@@ -75,7 +73,7 @@ impl Diagram {
     /// Returns the number of shapes with the given style.
     pub fn count(&self, look: ShapeStyle) -> usize {
         let shapes = self.shapes.iter();
-        shapes.filter(|shape| shape.look == look).count()
+        shapes.filter(|shape| shape.style == look).count()
     }
 }
 
@@ -83,8 +81,7 @@ impl Diagram {
 #[derive(Clone, PartialEq, Debug, Default)]
 pub struct LaneView {
     /// The client or member that the lane represents, or `None` for a lane that shows the operations on an etcd key.
-    #[doc(alias = "address")]
-    pub of: Option<Address>,
+    pub address: Option<Address>,
     pub name: String,
     pub y: f64,
     /// The member's current Raft term, which determines the colour of the lane's name.
@@ -99,15 +96,13 @@ pub enum Selectable {
     Message(FlightId),
     Operation(OperationId),
     /// A user action, such as a crash or partition, identified by its position in the run.
-    #[doc(alias = "Action")]
-    Deed(Position),
+    Action(Position),
 }
 
 /// A selectable element of a sequence diagram, with the line segment used for hit testing.
 #[derive(Clone, PartialEq, Debug)]
 pub struct HitTarget {
-    #[doc(alias = "target")]
-    pub thing: Selectable,
+    pub target: Selectable,
     pub from: Point,
     /// The end of the line segment. For a lost message, this is short of the receiver's lane.
     pub to: Point,
@@ -118,10 +113,8 @@ pub struct HitTarget {
 /// A styled path, rectangle or text in a sequence diagram.
 #[derive(Clone, PartialEq, Debug)]
 pub struct Shape {
-    #[doc(alias = "style")]
-    pub look: ShapeStyle,
-    #[doc(alias = "geometry")]
-    pub form: Geometry,
+    pub style: ShapeStyle,
+    pub geometry: Geometry,
     /// The Raft term that determines the shape's colour, if any.
     pub term: Option<Term>,
     /// Whether the shape is highlighted, because it is selected or its message carries the selected log entry.
@@ -145,8 +138,7 @@ enum_table! {
     #[derive(PartialOrd, Ord)]
     enum ShapeStyle, row: (&'static str, u8) {
         /// A band for the duration of a network partition.
-        #[doc(alias = "Partition")]
-        Cut: ("sq-cut", 0);
+        Partition: ("sq-cut", 0);
         /// A vertical grid line at a tick of the time axis.
         Grid: ("sq-grid", 1);
         /// A client's lane.
@@ -166,11 +158,9 @@ enum_table! {
         /// The bar of a client's write operation.
         Write: ("sq-write", 2);
         /// The bar of an operation that definitely failed, or the line between the sides of a partition.
-        #[doc(alias = "Failed")]
-        Refused: ("sq-refused", 2);
+        Failed: ("sq-refused", 2);
         /// The bar of an operation that is pending or whose outcome is unknown.
-        #[doc(alias = "Indeterminate")]
-        Open: ("sq-open", 2);
+        Indeterminate: ("sq-open", 2);
         /// The marker for the time at which a write takes effect.
         Effect: ("sq-effect", 6);
         /// The outline of an operation whose result contradicts those of other operations.
@@ -178,8 +168,7 @@ enum_table! {
         Request: ("sq-request", 3);
         Reply: ("sq-reply", 3);
         /// The arrow of a message that is still in flight.
-        #[doc(alias = "InFlight")]
-        Flying: ("sq-flying", 3);
+        InFlight: ("sq-flying", 3);
         /// The cross at the end of a lost message's arrow.
         Lost: ("sq-lost", 7);
         /// The cross that marks a member's crash.
@@ -219,13 +208,13 @@ pub fn sequence(session: &Session, options: &DiagramOptions) -> Diagram {
 impl Diagram {
     pub(crate) fn add_shape(
         &mut self,
-        look: ShapeStyle,
-        form: Geometry,
+        style: ShapeStyle,
+        geometry: Geometry,
         term: Option<Term>,
     ) -> &mut Shape {
         self.shapes.push(Shape {
-            look,
-            form,
+            style,
+            geometry,
             term,
             selected: false,
         });
@@ -234,18 +223,18 @@ impl Diagram {
     }
 
     fn lane(&self, address: Address) -> Option<&LaneView> {
-        self.lanes.iter().find(|lane| lane.of == Some(address))
+        self.lanes.iter().find(|lane| lane.address == Some(address))
     }
 
     /// Sorts the shapes into drawing order, lowest layer first.
     pub fn sort_by_layer(&mut self) {
-        self.shapes.shared_sort_by_key(|shape| shape.look.row().1);
+        self.shapes.shared_sort_by_key(|shape| shape.style.row().1);
     }
 
     /// Returns the selectable element nearest to `at`, if it is within `reach` pixels.
     pub fn hit_test(&self, at: Point, reach: f64) -> Option<&HitTarget> {
         let distance = |target: &&HitTarget| distance_to_segment(at, target.from, target.to);
-        let targets = self.spots.iter();
+        let targets = self.hit_targets.iter();
         let nearest = targets.min_by(|a, b| distance(a).total_cmp(&distance(b)))?;
         (distance(&nearest) <= reach).then_some(nearest)
     }
@@ -253,12 +242,12 @@ impl Diagram {
     /// Returns the selectable element after (or before) `from`, or the first one if `from` is `None` or not in the
     /// diagram.
     pub fn next_target(&self, from: Option<Selectable>, forward: bool) -> Option<&HitTarget> {
-        let is_current = |target: &HitTarget| Some(target.thing) == from;
-        let next = match (self.spots.iter().position(is_current), forward) {
+        let is_current = |target: &HitTarget| Some(target.target) == from;
+        let next = match (self.hit_targets.iter().position(is_current), forward) {
             (None, _) => 0,
             (Some(index), true) => index + 1,
             (Some(index), false) => index.checked_sub(1)?,
         };
-        self.spots.get(next)
+        self.hit_targets.get(next)
     }
 }

@@ -62,8 +62,8 @@ pub fn svg(diagram: &Diagram, size: (f64, f64), name: &str) -> String {
         let at = Point::new(GUTTER_WIDTH - 8.0, lane.y + 4.0);
         file.write_text_element(at, &lane.name, term_colour(Some(lane.term)), "end", "12");
     }
-    if diagram.left_out > 0 {
-        let text = tr!("sequence.left-out", n = diagram.left_out);
+    if diagram.omitted > 0 {
+        let text = tr!("sequence.left-out", n = diagram.omitted);
         let at = Point::new(width - 8.0, 4.0);
         file.write_text_element(at, &text, MUTED_COLOUR, "end", "10");
     }
@@ -93,7 +93,7 @@ impl SvgWriter {
 
     fn write_shape(&mut self, shape: &Shape) {
         let style = style_attributes(shape);
-        match &shape.form {
+        match &shape.geometry {
             Geometry::Path(path) => self.push_markup_line(&format!("<path d=\"{path}\" {style}/>")),
             Geometry::Rect(at, width, height) => self.push_markup_line(&format!(
                 "<rect x=\"{}\" y=\"{}\" width=\"{}\" height=\"{}\" {style}/>",
@@ -116,25 +116,25 @@ impl SvgWriter {
         let samples = [
             (ShapeStyle::Request, key!("sequence.legend.request")),
             (ShapeStyle::Reply, key!("sequence.legend.reply")),
-            (ShapeStyle::Flying, key!("sequence.legend.flying")),
+            (ShapeStyle::InFlight, key!("sequence.legend.flying")),
             (ShapeStyle::Lost, key!("sequence.legend.lost")),
             (ShapeStyle::Leader, key!("sequence.legend.leader")),
             (ShapeStyle::Paused, key!("sequence.legend.paused")),
             (ShapeStyle::Crashed, key!("sequence.legend.crashed")),
-            (ShapeStyle::Cut, key!("sequence.legend.cut")),
+            (ShapeStyle::Partition, key!("sequence.legend.cut")),
             (ShapeStyle::Commit, key!("sequence.legend.commit")),
         ];
         let mut x = 12.0;
-        for (look, key) in samples {
-            let form = match look {
-                ShapeStyle::Cut => Geometry::Rect(Point::new(x, y - 7.0), 22.0, 10.0),
+        for (style, key) in samples {
+            let geometry = match style {
+                ShapeStyle::Partition => Geometry::Rect(Point::new(x, y - 7.0), 22.0, 10.0),
                 ShapeStyle::Lost => super::lanes::cross_path(x + 11.0, y - 3.0, 4.5),
                 ShapeStyle::Commit => super::lanes::diamond_path(x + 11.0, y - 3.0),
                 _ => Geometry::Path(format!("M{} {}h22", format_coord(x), format_coord(y - 3.0))),
             };
             self.write_shape(&Shape {
-                look,
-                form,
+                style,
+                geometry,
                 term: None,
                 selected: false,
             });
@@ -151,8 +151,8 @@ fn style_attributes(shape: &Shape) -> String {
     let wide = |width: &'static str, selected: &'static str| {
         if shape.selected { selected } else { width }
     };
-    match shape.look {
-        ShapeStyle::Cut => {
+    match shape.style {
+        ShapeStyle::Partition => {
             format!("fill=\"{RED}\" fill-opacity=\".09\" stroke=\"{RED}\" stroke-width=\".7\"")
         }
         ShapeStyle::Grid => stroke_attrs(GRID_COLOUR, "1", ""),
@@ -164,20 +164,20 @@ fn style_attributes(shape: &Shape) -> String {
         ShapeStyle::Crashed => stroke_attrs(TERM_COLOURS[0], "2", "1 6"),
         ShapeStyle::Operation => format!("fill=\"{BACKGROUND_COLOUR}\" stroke=\"{TEXT_COLOUR}\""),
         ShapeStyle::Write => format!("fill=\"{GRID_COLOUR}\" stroke=\"{TEXT_COLOUR}\""),
-        ShapeStyle::Refused => stroke_attrs(RED, "1.2", "3 2"),
-        ShapeStyle::Open => stroke_attrs(TEXT_COLOUR, "1.2", "3 3"),
+        ShapeStyle::Failed => stroke_attrs(RED, "1.2", "3 2"),
+        ShapeStyle::Indeterminate => stroke_attrs(TEXT_COLOUR, "1.2", "3 3"),
         ShapeStyle::Effect => format!("fill=\"{TEXT_COLOUR}\" stroke=\"{BACKGROUND_COLOUR}\""),
         ShapeStyle::Contradiction => stroke_attrs(RED, "2.5", ""),
         ShapeStyle::Request => stroke_attrs(hue, wide("1.4", "3"), ""),
         ShapeStyle::Reply => stroke_attrs(hue, wide("1.2", "3"), "6 3"),
-        ShapeStyle::Flying => stroke_attrs(hue, wide("1.4", "3"), "1 4"),
+        ShapeStyle::InFlight => stroke_attrs(hue, wide("1.4", "3"), "1 4"),
         ShapeStyle::Lost => stroke_attrs(RED, "2", ""),
         ShapeStyle::Crash => stroke_attrs(TERM_COLOURS[0], "3", ""),
         ShapeStyle::Elected => format!("fill=\"{hue}\""),
         ShapeStyle::Commit => format!("fill=\"{GREEN}\" stroke=\"{BACKGROUND_COLOUR}\""),
         ShapeStyle::Violation => stroke_attrs(RED, "3", ""),
         ShapeStyle::Label | ShapeStyle::Mark => {
-            let fill = if shape.look == ShapeStyle::Mark && shape.term.is_none() {
+            let fill = if shape.style == ShapeStyle::Mark && shape.term.is_none() {
                 TEXT_COLOUR
             } else {
                 hue

@@ -139,14 +139,14 @@ impl LinkView {
 
 /// Returns the active faults that have an end time, followed by the scheduled actions.
 pub(crate) fn timed_fault_views(world: &World, names: &Names) -> Vec<TimedFaultView> {
-    let view = |action: &Action, at: SimTime, planned: bool| {
+    let view = |action: &Action, at: SimTime, scheduled: bool| {
         let term_of = |id| term_of(world, id);
         let mut text = SpanBuilder::new(names, &term_of);
         text.push_action(action);
         TimedFaultView {
-            sentence: text.spans,
+            description: text.spans,
             at,
-            planned,
+            scheduled,
         }
     };
     let (active, planned) = (world.active_faults(), world.scheduled_actions());

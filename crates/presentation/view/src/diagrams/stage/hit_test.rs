@@ -9,7 +9,7 @@ impl StageLayout {
     pub fn member_at(&self, point: Point) -> Option<NodeId> {
         let mut members = self.members.iter();
         members
-            .find(|it| it.at.distance(point) <= self.outer_radius())
+            .find(|it| it.position.distance(point) <= self.outer_radius())
             .map(|it| it.id)
     }
 }

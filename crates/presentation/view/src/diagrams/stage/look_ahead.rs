@@ -16,11 +16,9 @@ pub struct LookAhead {
     /// The messages that will be sent, in the order of their ids.
     pub flights: Vec<FlightView>,
     /// The time of the next change to any member's role, term or received votes, or `None` if no change is predicted.
-    #[doc(alias = "next_election_change")]
-    pub turn: Option<SimTime>,
+    pub next_election_change: Option<SimTime>,
     /// The time of the next change to any last log index or commit index, or to the set of pending client requests.
-    #[doc(alias = "next_log_change")]
-    pub news: Option<SimTime>,
+    pub next_log_change: Option<SimTime>,
 }
 
 /// The maximum number of simulation steps to look ahead. More would block the UI, and show too many messages to follow.
@@ -40,11 +38,11 @@ pub(crate) fn look_ahead_with(session: &Session, us: u64, label: MessageLabeller
                 look_ahead.flights.push(view);
             }
         }
-        if look_ahead.turn.is_none() && election_states(world) != elections {
-            look_ahead.turn = Some(world.now());
+        if look_ahead.next_election_change.is_none() && election_states(world) != elections {
+            look_ahead.next_election_change = Some(world.now());
         }
-        if look_ahead.news.is_none() && indexes_and_pending_requests(world) != progress {
-            look_ahead.news = Some(world.now());
+        if look_ahead.next_log_change.is_none() && indexes_and_pending_requests(world) != progress {
+            look_ahead.next_log_change = Some(world.now());
         }
     });
     look_ahead

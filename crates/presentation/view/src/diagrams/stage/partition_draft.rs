@@ -94,8 +94,8 @@ impl CutDraft {
             from != to
                 && match way {
                     Direction::Both => true,
-                    Direction::There => *from == 0,
-                    Direction::Back => *to == 0,
+                    Direction::Forward => *from == 0,
+                    Direction::Reverse => *to == 0,
                 }
         };
         let links = pairs.filter(is_cut);
@@ -160,8 +160,14 @@ mod tests {
             numbers.collect::<Vec<_>>()
         };
         assert_eq!(draft.sides(), [ids([2, 3]), ids([1])]);
-        assert_eq!(ends(draft.links_to_cut(Direction::There)), [(2, 1), (3, 1)]);
-        assert_eq!(ends(draft.links_to_cut(Direction::Back)), [(1, 2), (1, 3)]);
+        assert_eq!(
+            ends(draft.links_to_cut(Direction::Forward)),
+            [(2, 1), (3, 1)]
+        );
+        assert_eq!(
+            ends(draft.links_to_cut(Direction::Reverse)),
+            [(1, 2), (1, 3)]
+        );
         assert_eq!(draft.links_to_cut(Direction::Both).len(), 4);
         draft.move_member(NodeId(1), Some(NodeId(2)));
         assert!(draft.links_to_cut(Direction::Both).is_empty());

@@ -14,8 +14,7 @@ pub struct Cut {
     /// The vertices of the line, in order. A curved line is sampled densely.
     pub points: Vec<Point>,
     /// The members that the line separates from the rest of the cluster.
-    #[doc(alias = "isolated_members")]
-    pub behind: Vec<NodeId>,
+    pub isolated_members: Vec<NodeId>,
 }
 
 impl Cut {
@@ -183,7 +182,7 @@ pub fn split_by_stroke(
         let far = 4.0 * (layout.width + layout.height) / chord;
         line.insert(0, last.lerp(first, 1.0 + far));
         line.push(first.lerp(last, 1.0 + far));
-        layout.members.first()?.at
+        layout.members.first()?.position
     };
     let beyond = |at: Point| {
         let crosses =
@@ -192,7 +191,7 @@ pub fn split_by_stroke(
     };
     let side = |is_far: bool| {
         let members = layout.members.iter();
-        let members = members.filter(|member| beyond(member.at) == is_far);
+        let members = members.filter(|member| beyond(member.position) == is_far);
         members.map(|member| member.id).collect()
     };
     Some((side(false), side(true)))

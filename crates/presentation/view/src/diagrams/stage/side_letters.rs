@@ -37,8 +37,7 @@ pub fn letter_badge(layout: &StageLayout) -> (Point, f64) {
 
 pub(super) fn letter_areas(layout: &StageLayout) -> impl Iterator<Item = Rect> {
     let (offset, size) = letter_badge(layout);
-    layout
-        .members
-        .iter()
-        .map(move |it: &MemberPlace| Rect::around(it.at.moved(offset.x, offset.y), size, size))
+    layout.members.iter().map(move |it: &MemberPlace| {
+        Rect::around(it.position.moved(offset.x, offset.y), size, size)
+    })
 }

@@ -49,8 +49,7 @@ pub struct TimelineView {
     /// The markers for elections, crashes, restarts and safety violations, in time order.
     pub ticks: Vec<EventTickView>,
     /// The left and right edges of each network partition, in pixels. An ongoing partition extends to the right edge.
-    #[doc(alias = "partitions")]
-    pub cuts: Vec<(u32, u32)>,
+    pub partitions: Vec<(u32, u32)>,
     /// The periods in which the cluster was unavailable for writes.
     pub outages: Vec<OutageView>,
     /// Whether the timeline shows marks for request latencies. They are hidden if the run has too few client requests.
@@ -59,8 +58,7 @@ pub struct TimelineView {
     pub requests: Vec<RequestMark>,
     /// The parts of the lanes in which a member's status was inferred, because the real etcd logs don't state it. Each
     /// part is `(member, left x, right x)`, in pixels.
-    #[doc(alias = "inferred")]
-    pub concluded: Vec<(NodeId, u32, u32)>,
+    pub inferred: Vec<(NodeId, u32, u32)>,
     /// The labels of the time axis, as x coordinate and text.
     pub axis: Vec<(u32, String)>,
     /// All branches of the run in order of creation, or empty if there is only one.
@@ -86,8 +84,7 @@ pub struct BarView {
     /// The member's Raft term, which determines the bar's colour.
     pub term: Term,
     /// The member's role or process state, which determines the bar's shape.
-    #[doc(alias = "status")]
-    pub standing: MemberStatus,
+    pub status: MemberStatus,
 }
 
 /// The kind of event that a timeline tick marks, in order of decreasing importance.
@@ -185,7 +182,7 @@ pub fn lay_out(
         window,
         width,
         ticks: marker_ticks(summary, &lanes, window, width),
-        cuts: cuts
+        partitions: cuts
             .map(|cut| (x_at(cut.from.time), until(cut.to)))
             .fold(Vec::new(), push_or_merge_range),
         outages: outages::outage_bands(summary.outages(), window, width, end, labels),
@@ -238,7 +235,7 @@ fn bar_for_interval(interval: &StatusInterval, from: u32, to: u32) -> BarView {
         from,
         to,
         term: interval.term,
-        standing: interval.standing,
+        status: interval.standing,
     }
 }
 

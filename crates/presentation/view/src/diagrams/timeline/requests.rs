@@ -32,8 +32,7 @@ pub struct RequestMark {
     /// The request's latency or, if it is pending, the time that it has waited so far.
     pub height: LatencyBucket,
     /// The request's outcome: a successful read or write, failed, unknown or pending.
-    #[doc(alias = "class")]
-    pub sign: RequestClass,
+    pub class: RequestClass,
 }
 
 /// Collects request marks, dropping any that is too close to an earlier mark of the same class and height.
@@ -47,13 +46,13 @@ struct MarkDeduplicator {
 
 impl MarkDeduplicator {
     fn add(&mut self, mark: RequestMark, is_retried: bool) {
-        let RequestMark { x, height, sign } = mark;
+        let RequestMark { x, height, class } = mark;
         let last = if is_retried {
             &mut self.last_retried_x
         } else {
             &mut self.last_x
         };
-        let last = &mut last[sign as usize][usize::from(height.0)];
+        let last = &mut last[class as usize][usize::from(height.0)];
         if *last == 0 || x + 1 >= *last + MIN_MARK_GAP_PX {
             *last = x + 1;
             self.kept.push(mark);
@@ -96,8 +95,8 @@ pub(super) fn request_marks(
             next..request_index_after_column(summary, window, width, x).clamp(next + 1, last);
         next = column.end;
         let buckets = summary.occupied_latency_buckets(column.clone());
-        let mut add = |sign, height| {
-            let mark = RequestMark { x, height, sign };
+        let mut add = |class, height| {
+            let mark = RequestMark { x, height, class };
             marks.add(mark, is_mark_retried(mark, &buckets));
         };
         let highest = [RequestClass::Write, RequestClass::Read]
@@ -125,7 +124,7 @@ pub(super) fn request_marks(
 /// Returns whether all requests that a timeline mark represents were later retried. `buckets` holds the latencies of
 /// the requests in the mark's pixel column.
 fn is_mark_retried(mark: RequestMark, buckets: &OccupiedLatencyBuckets) -> bool {
-    let retried = buckets.bucket_mask(mark.sign) & !buckets.last_attempt_bucket_mask(mark.sign);
+    let retried = buckets.bucket_mask(mark.class) & !buckets.last_attempt_bucket_mask(mark.class);
     retried & (1 << mark.height.0) != 0
 }
 
@@ -183,7 +182,7 @@ impl TimelineView {
         is_visible.then_some(RequestMark {
             x: self.window.x_at(request.called, self.width),
             height: LatencyBucket::from_micros(request.latency_us(end)),
-            sign: request.class()?,
+            class: request.class()?,
         })
     }
 
@@ -191,7 +190,7 @@ impl TimelineView {
     pub fn retried_marks(&self, summary: &RunSummary) -> Vec<RequestMark> {
         let failures = self.requests.iter().copied();
         failures
-            .filter(|mark| matches!(mark.sign, RequestClass::Failed | RequestClass::Unknown))
+            .filter(|mark| matches!(mark.class, RequestClass::Failed | RequestClass::Unknown))
             .filter(|mark| {
                 let column = self.requests_in_column(summary, mark.x);
                 is_mark_retried(*mark, &summary.occupied_latency_buckets(column))
@@ -216,7 +215,7 @@ impl TimelineView {
             let height = request
                 .returned
                 .map(|at| LatencyBucket::from_micros(at.since(request.called)));
-            request.class() == Some(mark.sign) && height.is_none_or(|height| height == mark.height)
+            request.class() == Some(mark.class) && height.is_none_or(|height| height == mark.height)
         };
         let requests = summary.requests();
         let indices = self
@@ -329,7 +328,7 @@ mod tests {
         let expected = requests.map(|request| RequestMark {
             x: view.window.x_at(request.called, WIDTH),
             height: LatencyBucket::from_micros(request.latency_us(end)),
-            sign: request.class().unwrap(),
+            class: request.class().unwrap(),
         });
         assert!(view.requests.iter().copied().eq(expected), "{view:?}");
         for sign in [
@@ -338,7 +337,7 @@ mod tests {
             RequestClass::Unknown,
             RequestClass::Waiting,
         ] {
-            let found = view.requests.iter().any(|mark| mark.sign == sign);
+            let found = view.requests.iter().any(|mark| mark.class == sign);
             assert!(found, "{sign:?}: {view:?}");
         }
     }
@@ -355,7 +354,7 @@ mod tests {
         let has = |sign: RequestClass, height: LatencyBucket, x: u32| {
             let mut marks = view.requests.iter();
             marks.any(|mark| {
-                (mark.sign, mark.height) == (sign, height) && x.abs_diff(mark.x) < MIN_MARK_GAP_PX
+                (mark.class, mark.height) == (sign, height) && x.abs_diff(mark.x) < MIN_MARK_GAP_PX
             })
         };
         for column in requests.chunk_by(|a, b| x(a) == x(b)) {
@@ -404,7 +403,7 @@ mod tests {
             for failure in failures {
                 let x = view.window.x_at(failure.called, WIDTH);
                 let is_own_mark = |mark: &RequestMark| {
-                    mark.sign == RequestClass::Failed
+                    mark.class == RequestClass::Failed
                         && mark.x.abs_diff(x) < MIN_MARK_GAP_PX
                         && !retried.contains(mark)
                 };
@@ -426,7 +425,7 @@ mod tests {
                 let id = view.request_for_mark(summary, *mark).unwrap();
                 let request = summary.requests()[id.0 as usize - 1];
                 assert_eq!(view.window.x_at(request.called, WIDTH), mark.x);
-                assert_eq!(request.class(), Some(mark.sign));
+                assert_eq!(request.class(), Some(mark.class));
                 assert_eq!(
                     view.mark_for_request(summary, id, session.now()),
                     Some(*mark)
@@ -451,7 +450,7 @@ mod tests {
         assert_eq!(describe(1, session.now()), expected);
         let waits = "client B: put name ann · pending for 1.2 s";
         assert_eq!(describe(2, session.now()), waits);
-        let text = <dyn crate::Scene>::playhead_words(&session);
+        let text = <dyn crate::Scene>::describe_playhead(&session);
         assert!(text.ends_with(waits), "{text}");
         session.advance(6_000_000);
         let unknown = describe_request(&session, OperationId(2), session.now()).unwrap();

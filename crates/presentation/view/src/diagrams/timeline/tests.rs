@@ -74,7 +74,7 @@ fn lanes_have_no_gaps_and_show_member_terms() {
     }
     let leaders = view.lanes.iter().filter(|lane| {
         let last = lane.bars.last().unwrap();
-        last.standing == MemberStatus::Leader
+        last.status == MemberStatus::Leader
     });
     assert_eq!(leaders.count(), 1);
 }
@@ -163,8 +163,8 @@ fn ongoing_outage_is_labelled_with_duration_so_far() {
 fn partition_band_ends_at_heal() {
     let session = eventful_session();
     let view = full_timeline(&session);
-    let [(from, to)] = view.cuts[..] else {
-        panic!("expected one band: {:?}", view.cuts);
+    let [(from, to)] = view.partitions[..] else {
+        panic!("expected one band: {:?}", view.partitions);
     };
     let cut = view.window.time_at(from, WIDTH);
     let healed = view.window.time_at(to, WIDTH);
@@ -177,7 +177,7 @@ fn ongoing_partition_reaches_right_edge() {
     let groups = vec![vec![NodeId(1)]];
     session.act(Action::Partition { groups }).unwrap();
     session.advance(1_000);
-    assert_eq!(full_timeline(&session).cuts.last().unwrap().1, WIDTH);
+    assert_eq!(full_timeline(&session).partitions.last().unwrap().1, WIDTH);
 }
 
 #[test]
@@ -229,7 +229,7 @@ fn only_what_is_in_the_window_is_drawn() {
         .iter()
         .find(|tick| tick.kind == TickKind::Crashed);
     assert_eq!(tick.unwrap().x, 500);
-    assert!(near.cuts.is_empty());
+    assert!(near.partitions.is_empty());
 }
 
 #[test]
@@ -244,7 +244,7 @@ fn hover_text_describes_marker_and_partition() {
     let text = hover_text(&session, &view, tick.x + 2);
     assert!(text.contains("crashed"), "{text}");
     assert!(text.contains(" s"), "{text}");
-    let (from, to) = view.cuts[0];
+    let (from, to) = view.partitions[0];
     let text = hover_text(&session, &view, from.midpoint(to));
     assert!(text.contains(tr!("time.cut")), "{text}");
     let target = seek_target(session.summary(), view.window, WIDTH, tick.x + 2);
@@ -277,7 +277,7 @@ fn branches_are_drawn_once_there_are_two() {
     let ticks = view.ticks.iter();
     let crashes = ticks.filter(|tick| tick.kind == TickKind::Crashed);
     assert!(crashes.count() <= 1, "only this branch's crashes");
-    assert!(view.cuts.len() == 1, "only this branch's partition");
+    assert!(view.partitions.len() == 1, "only this branch's partition");
 }
 
 #[test]

@@ -106,7 +106,7 @@ impl Names {
     /// Describes a trace event as plain text.
     pub fn event_text(&self, event: &TraceEvent) -> Option<String> {
         let described = self.describe(event, &|_| Term(0))?;
-        Some(self.plain_text(&described.sentence))
+        Some(self.plain_text(&described.spans))
     }
 
     /// Describes the differences between two branches (alternative histories) of a simulation run, one sentence per

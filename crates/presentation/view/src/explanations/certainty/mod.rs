@@ -27,30 +27,24 @@ pub struct CertaintyDiagram {
     /// The entry formatted as a command, e.g. `put name joe`.
     pub command: String,
     /// Whether the entry is the no-op that starts a leader's term.
-    #[doc(alias = "is_noop")]
-    pub is_empty: bool,
+    pub is_noop: bool,
     /// The origin of the entry, e.g. `client A through infra1 at 2.863 s · entry 48`.
     pub about: String,
     pub verdict: CertaintyStatus,
     /// The status as a headline, e.g. `Certain after 20 ms`.
-    #[doc(alias = "headline")]
-    pub answer: String,
+    pub headline: String,
     /// A sentence that says when the leader and client learned of the commit, or else how the entry could be lost.
     pub remark: String,
     /// One scenario for each bare majority that could restart after a cluster-wide power outage. Empty if there are too
     /// many to list, or if the set of voters changes during the period shown.
-    #[doc(alias = "failure_scenarios")]
-    pub futures: Vec<FailureScenario>,
+    pub failure_scenarios: Vec<FailureScenario>,
     /// The number of power-outage scenarios that the entry would survive, over time: one item per change, oldest first.
-    #[doc(alias = "survival_counts")]
-    pub shares: Vec<SurvivalCount>,
+    pub survival_counts: Vec<SurvivalCount>,
     /// The labelled points on the diagram's time axis, oldest first.
-    #[doc(alias = "milestones")]
-    pub marks: Vec<Milestone>,
+    pub milestones: Vec<Milestone>,
     pub axis: LogScaleTimeAxis,
     /// The events in the entry's history, oldest first.
-    #[doc(alias = "events")]
-    pub told: Vec<EntryEvent>,
+    pub events: Vec<EntryEvent>,
     /// Whether the entry's history is complete, so that continuing the run adds no more events.
     pub is_over: bool,
 }
@@ -135,10 +129,10 @@ pub fn certainty_diagram(session: &Session, index: Index, term: Term) -> Option<
         _ => None,
     });
     let names = Names::from_world(session.world());
-    let mut marks: Vec<Milestone> = Vec::new();
+    let mut milestones: Vec<Milestone> = Vec::new();
     let mut mark = |at: SimTime, is_certain: bool, name: String| {
         let at_us = at.since(start);
-        marks.push(Milestone {
+        milestones.push(Milestone {
             at_us,
             is_certain,
             name,
@@ -153,15 +147,15 @@ pub fn certainty_diagram(session: &Session, index: Index, term: Term) -> Option<
     if let (Some(request), Some(at)) = (request, answered) {
         mark(at, false, client_name(request.client));
     }
-    marks.shared_sort_by_key(|mark| mark.at_us);
+    milestones.shared_sort_by_key(|mark| mark.at_us);
     // While the outcome is undecided, the diagram extends to the playhead.
     let end = match outcome {
         EntryOutcome::Open => session.position(),
         EntryOutcome::Certain(at) | EntryOutcome::Gone(at) => at,
     };
-    let last = marks.last().map_or(0, |mark| mark.at_us);
+    let last = milestones.last().map_or(0, |mark| mark.at_us);
     let span_us = (end.time.since(start).max(last) * 5 / 4).max(1_000);
-    let certain = marks.iter().find(|mark| mark.is_certain);
+    let certain = milestones.iter().find(|mark| mark.is_certain);
     let linear_range_us = certain.map_or(span_us / 4, |mark| mark.at_us).max(1_000);
     let from = Position {
         time: start,
@@ -173,7 +167,7 @@ pub fn certainty_diagram(session: &Session, index: Index, term: Term) -> Option<
         .last()
         .copied()
         .unwrap_or_default();
-    let (verdict, answer) = describe_outcome(outcome, start, survival);
+    let (verdict, headline) = describe_outcome(outcome, start, survival);
     let has_returned = request.is_none_or(|request| request.returned.is_some());
     let is_over = match outcome {
         EntryOutcome::Open => false,
@@ -184,15 +178,15 @@ pub fn certainty_diagram(session: &Session, index: Index, term: Term) -> Option<
     Some(CertaintyDiagram {
         is_over,
         about: describe_origin(&history, request, &names, leader),
-        remark: describe_commit_delays(&marks, verdict, survival),
-        told: entry_events(&history, outcome, persisted, (request, answered), start),
+        remark: describe_commit_delays(&milestones, verdict, survival),
+        events: entry_events(&history, outcome, persisted, (request, answered), start),
         command: history.command,
-        is_empty: history.is_empty,
+        is_noop: history.is_noop,
         verdict,
-        answer,
-        futures: analysis.scenarios,
-        shares: analysis.survival_over_time,
-        marks,
+        headline,
+        failure_scenarios: analysis.scenarios,
+        survival_counts: analysis.survival_over_time,
+        milestones,
         axis: LogScaleTimeAxis {
             begin: start,
             span_us,
@@ -240,7 +234,7 @@ fn describe_outcome(
             (CertaintyStatus::Gone, tr!("certain.gone", time = after))
         }
         EntryOutcome::Open => {
-            let text = tr!("certain.open", kept = survival.kept, all = survival.all);
+            let text = tr!("certain.open", kept = survival.survived, all = survival.all);
             (CertaintyStatus::Open, text)
         }
     }
@@ -264,8 +258,10 @@ fn describe_commit_delays(
     let after = |mark: &Milestone| format_duration(mark.at_us - since);
     match (status, later.next(), later.next()) {
         (CertaintyStatus::Gone, ..) => tr!("certain.never").to_owned(),
-        (CertaintyStatus::Open, ..) if count.kept == 0 => tr!("certain.would-be-lost").to_owned(),
-        (CertaintyStatus::Open, ..) if count.kept == count.all => {
+        (CertaintyStatus::Open, ..) if count.survived == 0 => {
+            tr!("certain.would-be-lost").to_owned()
+        }
+        (CertaintyStatus::Open, ..) if count.survived == count.all => {
             tr!("certain.may-be-replaced").to_owned()
         }
         (CertaintyStatus::Open, ..) => tr!("certain.may-be-lost").to_owned(),

@@ -29,12 +29,10 @@ type DiskHistory = Vec<(u64, Vec<DiskState>)>;
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct FailureScenario {
     /// The members that never return.
-    #[doc(alias = "failed_members")]
-    pub without: Vec<NodeId>,
+    pub failed_members: Vec<NodeId>,
     /// The `(start, end)` intervals in which the entry survives an outage, in microseconds since the write began. The
     /// last interval may be open-ended.
-    #[doc(alias = "survival_intervals")]
-    pub kept: Vec<(u64, Option<u64>)>,
+    pub survival_intervals: Vec<(u64, Option<u64>)>,
 }
 
 /// The number of power-outage scenarios that a log entry would survive (`kept`), out of the total (`all`). There is one
@@ -43,8 +41,7 @@ pub struct FailureScenario {
 pub struct SurvivalCount {
     /// The time from which the count applies, in microseconds since the write began.
     pub from_us: u64,
-    #[doc(alias = "survived")]
-    pub kept: u64,
+    pub survived: u64,
     pub all: u64,
 }
 
@@ -86,7 +83,7 @@ pub(super) fn analyze(
         all_voters.push(voters);
         all_voters.dedup();
     });
-    survival_counts.dedup_by_key(|count| (count.kept, count.all));
+    survival_counts.dedup_by_key(|count| (count.survived, count.all));
     let is_few = survival_counts
         .iter()
         .all(|count| count.all <= MAX_LISTED_SCENARIOS);
@@ -97,8 +94,11 @@ pub(super) fn analyze(
             .map(|group| evaluate_scenario(group, voters, &history))
             .collect();
         scenarios.shared_sort_by_key(|row: &FailureScenario| {
-            let since = row.kept.last().map_or(u64::MAX, |(from, _)| *from);
-            (since, row.without.clone())
+            let since = row
+                .survival_intervals
+                .last()
+                .map_or(u64::MAX, |(from, _)| *from);
+            (since, row.failed_members.clone())
         });
     }
     ScenarioAnalysis {
@@ -128,22 +128,22 @@ fn evaluate_scenario(
     voters: &[NodeId],
     history: &DiskHistory,
 ) -> FailureScenario {
-    let mut kept: Vec<(u64, Option<u64>)> = Vec::new();
+    let mut survival_intervals: Vec<(u64, Option<u64>)> = Vec::new();
     for (at, disks) in history {
         let survivors = disks.iter().filter(|disk| group.contains(&disk.member));
         let stays = survivors
             .max_by_key(|disk| disk.last_entry)
             .is_some_and(|disk| disk.has_entry);
-        match kept.last_mut().filter(|(_, to)| to.is_none()) {
+        match survival_intervals.last_mut().filter(|(_, to)| to.is_none()) {
             Some((_, to)) if !stays => *to = Some(*at),
-            None if stays => kept.push((*at, None)),
+            None if stays => survival_intervals.push((*at, None)),
             _ => {}
         }
     }
     let without = voters.iter().filter(|id| !group.contains(id));
     FailureScenario {
-        without: without.copied().collect(),
-        kept,
+        failed_members: without.copied().collect(),
+        survival_intervals,
     }
 }
 
@@ -165,7 +165,7 @@ fn count_survivals(disks: &[DiskState], voters: &[NodeId], from_us: u64) -> Surv
     for (disk, rank) in disks.iter().zip(0..) {
         let ways = binomial(rank, others);
         count.all += ways;
-        count.kept += if disk.has_entry { ways } else { 0 };
+        count.survived += if disk.has_entry { ways } else { 0 };
     }
     count
 }

@@ -31,17 +31,17 @@ fn write_is_certain_before_leader_and_client_know() {
     let view = latest_certainty(&session);
     assert_eq!(view.verdict, CertaintyStatus::Certain);
     assert_eq!(view.command, "put colour red");
-    let marks: Vec<bool> = view.marks.iter().map(|mark| mark.is_certain).collect();
+    let marks: Vec<bool> = view.milestones.iter().map(|mark| mark.is_certain).collect();
     assert_eq!(marks, [true, false, false]);
-    assert!(view.marks.is_sorted_by(|a, b| a.at_us < b.at_us));
-    assert_eq!(view.futures.len(), 10);
-    let certain = view.marks[0].at_us;
-    for scenario in &view.futures {
-        let (from, to) = scenario.kept.last().unwrap();
+    assert!(view.milestones.is_sorted_by(|a, b| a.at_us < b.at_us));
+    assert_eq!(view.failure_scenarios.len(), 10);
+    let certain = view.milestones[0].at_us;
+    for scenario in &view.failure_scenarios {
+        let (from, to) = scenario.survival_intervals.last().unwrap();
         assert!(*from <= certain && to.is_none());
     }
-    let last = view.shares.last().unwrap();
-    assert_eq!((last.kept, last.all, last.from_us), (10, 10, certain));
+    let last = view.survival_counts.last().unwrap();
+    assert_eq!((last.survived, last.all, last.from_us), (10, 10, certain));
     assert!(view.is_over);
 }
 
@@ -57,11 +57,11 @@ fn predicted_survival_matches_simulated_scenario() {
         is_current.then(|| leader.term_at(index) == Some(term))
     };
     let mut outcomes = [0, 0];
-    for scenario in &view.futures {
+    for scenario in &view.failure_scenarios {
         for us in (2_000..view.axis.span_us).step_by(4_000) {
             let mut fork = session.clone();
             fork.seek(view.axis.begin.after(us));
-            for action in scenario_actions(fork.world(), &scenario.without) {
+            for action in scenario_actions(fork.world(), &scenario.failed_members) {
                 let _ = fork.act(action);
             }
             let mut left = 200_000;
@@ -69,7 +69,7 @@ fn predicted_survival_matches_simulated_scenario() {
                 assert!(fork.step() && left > 0, "no leader elected in {scenario:?}");
                 left -= 1;
             }
-            let mut intervals = scenario.kept.iter();
+            let mut intervals = scenario.survival_intervals.iter();
             let kept = intervals.any(|(from, to)| *from <= us && to.is_none_or(|to| us < to));
             assert_eq!(has_entry(fork.world()), Some(kept), "{us} µs, {scenario:?}");
             outcomes[usize::from(kept)] += 1;
@@ -130,7 +130,7 @@ fn old_term_entry_becomes_certain_with_later_entry() {
     let view = certainty_diagram(&session, Index(2), Term(2)).unwrap();
     assert_eq!(view.verdict, CertaintyStatus::Certain);
     let names = Names::from_world(session.world());
-    let events = view.told.iter().map(|it| names.plain_text(&it.sentence));
+    let events = view.events.iter().map(|it| names.plain_text(&it.sentence));
     let events: Vec<String> = events.collect();
     let later = "a quorum persists a later entry, which makes this one durable";
     assert!(events.iter().any(|text| text == later), "{events:?}");
@@ -147,8 +147,11 @@ fn later_faults_do_not_change_certainty() {
     }
     session.advance(100_000);
     let later = latest_certainty(&session);
-    assert_eq!((later.futures, later.shares), (then.futures, then.shares));
-    assert_eq!(later.told, then.told);
+    assert_eq!(
+        (later.failure_scenarios, later.survival_counts),
+        (then.failure_scenarios, then.survival_counts)
+    );
+    assert_eq!(later.events, then.events);
 }
 
 #[test]

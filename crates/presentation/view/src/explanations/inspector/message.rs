@@ -35,8 +35,7 @@ pub struct MessageView {
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum MessageState {
     /// In flight, and due to arrive at this time.
-    #[doc(alias = "InFlight")]
-    Flying(SimTime),
+    InFlight(SimTime),
     /// Delivery is suspended. Contains the time at which the suspension began, and whether the user suspended only this
     /// message (`true`) or its whole network link (`false`).
     Held(SimTime, bool),
@@ -75,7 +74,7 @@ fn in_flight_view(world: &World, id: FlightId, names: &Names) -> Option<MessageV
     let (_, flight) = world.messages_in_flight().find(|(other, _)| *other == id)?;
     let state = match flight.held {
         Some(hold) => MessageState::Held(hold.since, hold.by == HeldBy::Hand),
-        None => MessageState::Flying(flight.arrives),
+        None => MessageState::InFlight(flight.arrives),
     };
     let (ends, packet) = ((flight.from, flight.to), &flight.payload);
     Some(build_view(id, ends, flight.sent, packet, state, names))
@@ -331,7 +330,7 @@ mod tests {
     fn state_goes_from_in_flight_to_held_to_arrived() {
         let mut session = new_session();
         let view = first_message(&mut session, "PreVote RPC");
-        let MessageState::Flying(arrives) = view.state else {
+        let MessageState::InFlight(arrives) = view.state else {
             panic!("{view:?}");
         };
         let flight = view.id;

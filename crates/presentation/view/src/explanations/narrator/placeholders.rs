@@ -67,7 +67,7 @@ impl<'a> Placeholders<'a> {
 
     /// Translates a message, and capitalizes its first word unless that is a name or a value.
     pub fn fill(&self, key: Key) -> Vec<TextSpan> {
-        let is_filled = |part| !matches!(part, TemplatePart::Place(name) if self.values.iter().all(|it| it.0 != name));
+        let is_filled = |part| !matches!(part, TemplatePart::Placeholder(name) if self.values.iter().all(|it| it.0 != name));
         debug_assert!(
             template_parts(key).all(is_filled),
             "{key:?} has an unknown placeholder"
@@ -100,7 +100,8 @@ impl<'a> Placeholders<'a> {
     }
 
     fn name_by_index(&self, entry: EntryId, message: Key) -> String {
-        let has_term = template_parts(message).any(|it| matches!(it, TemplatePart::Place("old")));
+        let has_term =
+            template_parts(message).any(|it| matches!(it, TemplatePart::Placeholder("old")));
         let mut copies = self
             .session
             .world()

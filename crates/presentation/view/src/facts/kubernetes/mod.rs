@@ -30,19 +30,16 @@ pub struct KubernetesView {
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct ComponentStatus {
     pub text: String,
-    #[doc(alias = "health")]
-    pub tone: ComponentHealth,
+    pub health: ComponentHealth,
 }
 
 /// The health of a Kubernetes component in the demo.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum ComponentHealth {
     /// The component is working normally.
-    #[doc(alias = "Healthy")]
-    Well,
+    Healthy,
     /// The component is blocked, waiting for etcd.
-    #[doc(alias = "Waiting")]
-    Waits,
+    Waiting,
     Failed,
 }
 
@@ -50,8 +47,8 @@ impl ComponentHealth {
     /// Returns the value of the `data-tone` attribute, by which the style sheet picks a colour.
     pub fn name(self) -> &'static str {
         match self {
-            ComponentHealth::Well => "well",
-            ComponentHealth::Waits => "waits",
+            ComponentHealth::Healthy => "well",
+            ComponentHealth::Waiting => "waits",
             ComponentHealth::Failed => "failed",
         }
     }
@@ -59,7 +56,7 @@ impl ComponentHealth {
     fn with_text(self, key: Key) -> ComponentStatus {
         ComponentStatus {
             text: tr(key).to_owned(),
-            tone: self,
+            health: self,
         }
     }
 }
@@ -104,37 +101,37 @@ fn api_server_status(world: &World, kube: &KubernetesStatus) -> ComponentStatus 
     let is_down = |member: &Member| member.server().is_none();
     if world.visible_members().all(is_down) {
         // Each control plane node runs an API server alongside its etcd member.
-        ComponentHealth::Waits.with_text(key!("shop.api-server-down"))
+        ComponentHealth::Waiting.with_text(key!("shop.api-server-down"))
     } else if kube.controllers == Controllers::AreRefused {
-        ComponentHealth::Waits.with_text(key!("shop.api-server-refused"))
+        ComponentHealth::Waiting.with_text(key!("shop.api-server-refused"))
     } else if world.is_write_available() {
-        ComponentHealth::Well.with_text(key!("shop.api-server"))
+        ComponentHealth::Healthy.with_text(key!("shop.api-server"))
     } else {
-        ComponentHealth::Waits.with_text(key!("shop.api-server-waits"))
+        ComponentHealth::Waiting.with_text(key!("shop.api-server-waits"))
     }
 }
 
 fn controllers_status(world: &World, kube: &KubernetesStatus) -> ComponentStatus {
     match kube.controllers {
-        Controllers::AreRefused => ComponentHealth::Waits.with_text(key!("shop.cannot-write")),
+        Controllers::AreRefused => ComponentHealth::Waiting.with_text(key!("shop.cannot-write")),
         state if state == Controllers::HearNothing || !world.is_write_available() => {
-            ComponentHealth::Waits.with_text(key!("shop.hear-nothing"))
+            ComponentHealth::Waiting.with_text(key!("shop.hear-nothing"))
         }
-        Controllers::Wait(_) => ComponentHealth::Well.with_text(key!("shop.controllers-wait")),
-        Controllers::Open => ComponentHealth::Well.with_text(key!("shop.controllers-open")),
+        Controllers::Wait(_) => ComponentHealth::Healthy.with_text(key!("shop.controllers-wait")),
+        Controllers::Open => ComponentHealth::Healthy.with_text(key!("shop.controllers-open")),
         _ => ComponentStatus {
             text: tr!("shop.see", n = kube.seen, wanted = kube.wanted.unwrap_or(0)),
-            tone: ComponentHealth::Well,
+            health: ComponentHealth::Healthy,
         },
     }
 }
 
 fn kubectl_status(session: &Session) -> ComponentStatus {
     match recent_kubectl_request(session).map(|command| &command.returned) {
-        None => ComponentHealth::Well.with_text(key!("shop.kubectl-idle")),
-        Some(None) => ComponentHealth::Waits.with_text(key!("shop.kubectl-waits")),
+        None => ComponentHealth::Healthy.with_text(key!("shop.kubectl-idle")),
+        Some(None) => ComponentHealth::Waiting.with_text(key!("shop.kubectl-waits")),
         Some(Some((_, Outcome::Answered(_)))) => {
-            ComponentHealth::Well.with_text(key!("shop.kubectl-answered"))
+            ComponentHealth::Healthy.with_text(key!("shop.kubectl-answered"))
         }
         Some(Some((_, Outcome::Failed(error)))) => ComponentHealth::Failed.with_text(match error {
             ClientError::RequestTimedOut | ClientError::DeadlineExceeded => {

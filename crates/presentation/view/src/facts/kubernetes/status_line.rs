@@ -44,7 +44,7 @@ impl DemoClaim {
             _ if can_change => etcd_up_claim(&kube),
             _ => etcd_down_claim(
                 &kube,
-                kubectl_status(session).tone == ComponentHealth::Failed,
+                kubectl_status(session).health == ComponentHealth::Failed,
             ),
         })
     }

@@ -22,7 +22,7 @@ impl ActionBuilder<'_> {
     /// ppm.
     pub fn param<T: TryFrom<i64> + Default>(&self, parameter: Parameter) -> T {
         let given = self.arguments.iter().find(|(other, _)| *other == parameter);
-        let value = given.map_or(parameter.knob().usual, |(_, value)| *value);
+        let value = given.map_or(parameter.spec().default, |(_, value)| *value);
         T::try_from(value).unwrap_or_default()
     }
 
@@ -121,7 +121,7 @@ impl ActionBuilder<'_> {
             per_second: self.param(RequestRate),
             keys: self.param(Keys),
             reads: self.param(Reads),
-            swaps: self.param(Swaps),
+            swaps: self.param(CompareAndSwap),
             stale: self.param(StaleReads),
             leased: self.param(LeasedPuts),
             ..Workload::default()

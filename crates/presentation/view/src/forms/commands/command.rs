@@ -30,8 +30,7 @@ enum_table! {
         Restart: (key!("command.restart"), Main, &[], |b| b.restart());
         Stop: (key!("command.stop"), Process, &[], |b| b.member_fault(MemberFault::Stop));
         /// Restarts a crashed member as a single-member cluster (`--force-new-cluster`).
-        #[doc(alias = "ForceNewCluster")]
-        Alone: (key!("command.alone"), Process, &[], |b| b.force_new_cluster());
+        ForceNewCluster: (key!("command.alone"), Process, &[], |b| b.force_new_cluster());
         Pause: (key!("command.pause"), Main, &[], |b| b.fault_or_signal_client(MemberFault::Pause, Signal::Stop));
         Resume: (key!("command.resume"), Main, &[], |b| b.fault_or_signal_client(MemberFault::Resume, Signal::Continue));
         Isolate: (key!("command.isolate"), Main, &[], |b| b.link_fault(LinkFault::Cut));
@@ -45,12 +44,10 @@ enum_table! {
         ResumeDisk: (key!("command.resume-disk"), Disk, &[], |b| b.member_fault(MemberFault::Unstall));
         SlowDisk: (key!("command.slow-disk"), Disk, &[DiskWrite, DiskSync, DiskJitter], |b| b.slow_disk());
         /// Crashes a member in the middle of a disk write, leaving a torn write.
-        #[doc(alias = "TornWrite")]
-        Tear: (key!("command.tear"), Disk, &[], |b| b.member_fault(MemberFault::Tear));
+        TornWrite: (key!("command.tear"), Disk, &[], |b| b.member_fault(MemberFault::Tear));
         /// Corrupts a record in a member's write-ahead log.
-        #[doc(alias = "Corrupt")]
-        Damage: (key!("command.damage"), Disk, &[RecordsBack], |b| {
-            b.member_fault(MemberFault::Damage(b.param(RecordsBack)))
+        Corrupt: (key!("command.damage"), Disk, &[RecordOffset], |b| {
+            b.member_fault(MemberFault::Damage(b.param(RecordOffset)))
         });
         Wipe: (key!("command.wipe"), Disk, &[], |b| b.member_fault(MemberFault::Wipe));
         Expire: (key!("command.expire"), Disk, &[], |b| MemberFault::Expire.action(b.target_machine()));
@@ -61,12 +58,10 @@ enum_table! {
         });
         Cut: (key!("command.cut"), Main, &[], |b| b.link_fault(LinkFault::Cut));
         /// Restores a link that was cut.
-        #[doc(alias = "RestoreLink")]
-        Mend: (key!("command.mend"), Main, &[], |b| b.link_fault(LinkFault::Mend));
+        RestoreLink: (key!("command.mend"), Main, &[], |b| b.link_fault(LinkFault::Mend));
         SlowLink: (key!("command.slow"), Main, &[], |b| b.set_extra_latency(b.param(Latency)));
         /// Resets a link's latency to its initial value.
-        #[doc(alias = "ResetLatency")]
-        UsualSpeed: (key!("command.usual-speed"), Main, &[], |b| b.set_extra_latency(0));
+        ResetLatency: (key!("command.usual-speed"), Main, &[], |b| b.set_extra_latency(0));
         Hold: (key!("command.hold"), Main, &[], |b| b.link_fault(LinkFault::Hold));
         Release: (key!("command.release"), Main, &[], |b| b.link_fault(LinkFault::Release));
         Delay: (key!("command.delay"), Traffic, &[Latency, Jitter], |b| {
@@ -87,7 +82,7 @@ enum_table! {
         StartLoad: (
             key!("command.start-workload"),
             Section::Workload,
-            &[RequestRate, Keys, Reads, Swaps, StaleReads, LeasedPuts],
+            &[RequestRate, Keys, Reads, CompareAndSwap, StaleReads, LeasedPuts],
             |b| b.start_workload(),
         );
         StopLoad: (key!("command.stop-workload"), Main, &[], |b| b.set_workload(None));
@@ -104,7 +99,7 @@ impl Command {
             Command::Rejoin => Command::Isolate,
             Command::ResumeDisk => Command::Stall,
             Command::Renew => Command::Expire,
-            Command::UsualSpeed => Command::SlowLink,
+            Command::ResetLatency => Command::SlowLink,
             Command::ReleaseMessage => Command::HoldMessage,
             _ => return None,
         })
@@ -139,9 +134,18 @@ impl Command {
             CommandTarget::Link(..) => {
                 let speed = match values_to_reset_target(world, target, direction, Delay) {
                     None => SlowLink,
-                    Some(_) => UsualSpeed,
+                    Some(_) => ResetLatency,
                 };
-                vec![Cut, Mend, speed, Hold, Release, Delay, Loss, Duplication]
+                vec![
+                    Cut,
+                    RestoreLink,
+                    speed,
+                    Hold,
+                    Release,
+                    Delay,
+                    Loss,
+                    Duplication,
+                ]
             }
             CommandTarget::Message(id) => message_commands(world, id),
             CommandTarget::Client(id) => client_commands(world, id),
@@ -200,7 +204,7 @@ fn member_commands(world: &World, member: &Member) -> Vec<Command> {
     let has_expired = world.has_expired_certificates(member.machine());
     filter_applicable([
         (Command::Restart, !is_up),
-        (Command::Alone, !is_up),
+        (Command::ForceNewCluster, !is_up),
         (Command::Crash, is_up),
         (Command::Resume, is_up && settings.paused),
         (Command::Pause, is_up && !settings.paused),
@@ -213,8 +217,8 @@ fn member_commands(world: &World, member: &Member) -> Vec<Command> {
         (Command::ResumeDisk, settings.stalled),
         (Command::Stall, !settings.stalled),
         (Command::SlowDisk, true),
-        (Command::Damage, true),
-        (Command::Tear, is_up),
+        (Command::Corrupt, true),
+        (Command::TornWrite, is_up),
         (Command::Wipe, !is_up),
         (Command::Renew, is_secured && has_expired),
         (Command::Expire, is_secured && !has_expired),

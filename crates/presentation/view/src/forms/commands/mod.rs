@@ -45,11 +45,9 @@ pub enum Direction {
     #[default]
     Both,
     /// From the link's first endpoint to its second.
-    #[doc(alias = "Forward")]
-    There,
+    Forward,
     /// From the link's second endpoint to its first.
-    #[doc(alias = "Reverse")]
-    Back,
+    Reverse,
 }
 
 enum_table! {
@@ -80,8 +78,7 @@ impl Section {
 pub struct CommandView {
     pub command: Command,
     /// The reason why the command is disabled, or `None` if it is enabled.
-    #[doc(alias = "disabled_reason")]
-    pub refused: Option<String>,
+    pub disabled_reason: Option<String>,
     /// Whether the command accepts a duration, after which it is undone automatically.
     pub can_end: bool,
     /// Whether the setting that the command controls differs from its initial value, and so can be reset.
@@ -101,7 +98,7 @@ pub fn command_views(
         let error = world.check(&action).err();
         CommandView {
             command,
-            refused: error.map(|error| names.localize(&error)),
+            disabled_reason: error.map(|error| names.localize(&error)),
             can_end: action.can_end(),
             changed: values_to_reset_target(world, target, direction, command).is_some(),
         }
@@ -120,8 +117,8 @@ fn selected_links(target: CommandTarget, direction: Direction) -> Links {
     match (target, direction) {
         (CommandTarget::Member(id), _) => Links::Of(id),
         (CommandTarget::Link(a, b), Direction::Both) => Links::between(a, b),
-        (CommandTarget::Link(a, b), Direction::There) => Links::List(vec![(a, b)]),
-        (CommandTarget::Link(a, b), Direction::Back) => Links::List(vec![(b, a)]),
+        (CommandTarget::Link(a, b), Direction::Forward) => Links::List(vec![(a, b)]),
+        (CommandTarget::Link(a, b), Direction::Reverse) => Links::List(vec![(b, a)]),
         (CommandTarget::Network | CommandTarget::Message(_) | CommandTarget::Client(_), _) => {
             Links::BetweenMembers
         }

@@ -43,24 +43,21 @@ pub struct NumberSpec {
     pub name: Key,
     pub unit: Unit,
     /// The default value: in microseconds for a time, and in parts per million for a percentage.
-    #[doc(alias = "default")]
-    pub usual: i64,
+    pub default: i64,
     /// The minimum value: in microseconds for a time, and in parts per million for a percentage.
-    #[doc(alias = "min")]
-    pub least: i64,
+    pub min: i64,
     /// The maximum value: in microseconds for a time, and in parts per million for a percentage.
-    #[doc(alias = "max")]
-    pub most: i64,
+    pub max: i64,
 }
 
 impl NumberSpec {
-    pub const fn new(name: Key, unit: Unit, usual: i64, least: i64, most: i64) -> NumberSpec {
+    pub const fn new(name: Key, unit: Unit, default: i64, min: i64, max: i64) -> NumberSpec {
         NumberSpec {
             name,
             unit,
-            usual,
-            least,
-            most,
+            default,
+            min,
+            max,
         }
     }
 }
@@ -69,9 +66,8 @@ impl NumberSpec {
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum NumberError {
     /// The text is not a number, or has too many decimal places (such as a time finer than a microsecond).
-    #[doc(alias = "NotANumber")]
-    NoNumber,
-    /// The value is less than [`NumberSpec::least`] or greater than [`NumberSpec::most`].
+    NotANumber,
+    /// The value is less than [`NumberSpec::min`] or greater than [`NumberSpec::max`].
     OutOfRange,
 }
 
@@ -88,17 +84,17 @@ pub fn parse_number(text: &str, spec: &NumberSpec) -> Result<i64, NumberError> {
     let (integer, fraction) = digits.split_once(['.', ',']).unwrap_or((digits, ""));
     let numeric = |text: &str| text.bytes().all(|byte| byte.is_ascii_digit());
     if (integer.is_empty() && fraction.is_empty()) || !numeric(integer) || !numeric(fraction) {
-        return Err(NumberError::NoNumber);
+        return Err(NumberError::NotANumber);
     }
     let decimals = spec.unit.scale().ilog10() as usize;
     let fraction = fraction.trim_end_matches('0');
     if fraction.len() > decimals {
-        return Err(NumberError::NoNumber);
+        return Err(NumberError::NotANumber);
     }
     let stored = format!("0{integer}{fraction:0<decimals$}").parse::<i64>();
     let value = stored.map_err(|_| NumberError::OutOfRange)?;
     let value = if negative { -value } else { value };
-    if (spec.least..=spec.most).contains(&value) {
+    if (spec.min..=spec.max).contains(&value) {
         Ok(value)
     } else {
         Err(NumberError::OutOfRange)

@@ -18,8 +18,7 @@ macro_rules! parameters {
             pub const ALL: &[Parameter] = &[$(Parameter::$parameter),*];
 
             /// Returns the parameter's label, unit, default and range.
-            #[doc(alias = "spec")]
-            pub const fn knob(self) -> NumberSpec {
+            pub const fn spec(self) -> NumberSpec {
                 match self {
                     $(Parameter::$parameter => NumberSpec::new(key!($name), Unit::$unit, $default, $min, $max),)*
                 }
@@ -40,8 +39,7 @@ parameters! {
     DiskSync: "knob.sync", Millis, 50_000, 0, DELAY_LIMIT_US;
     DiskJitter: "knob.jitter", Millis, 10_000, 0, DELAY_LIMIT_US;
     /// The write-ahead log record to corrupt, counted from the end: 0 is the newest.
-    #[doc(alias = "RecordOffset")]
-    RecordsBack: "knob.back", Count, 0, 0, 1_000_000;
+    RecordOffset: "knob.back", Count, 0, 0, 1_000_000;
     ClockRate: "knob.faster", Percent, 100_000, MIN_CLOCK_RATE_PPM, MAX_CLOCK_RATE_PPM;
     ClockJump: "knob.by", Millis, 500_000, -CLOCK_JUMP_LIMIT_US, CLOCK_JUMP_LIMIT_US;
     Latency: "knob.latency", Millis, 100_000, 0, DELAY_LIMIT_US;
@@ -52,8 +50,7 @@ parameters! {
     Keys: "knob.keys", Count, 10, 1, Workload::MAX_KEYS as i64;
     Reads: "knob.reads", Count, 50, 0, 100;
     /// The percentage of a workload's requests that are compare-and-swaps.
-    #[doc(alias = "CompareAndSwap")]
-    Swaps: "knob.swaps", Count, 10, 0, 100;
+    CompareAndSwap: "knob.swaps", Count, 10, 0, 100;
     StaleReads: "knob.stale", Count, 0, 0, 100;
     LeasedPuts: "knob.leased", Count, 0, 0, 100;
 }

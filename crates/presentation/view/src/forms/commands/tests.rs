@@ -19,7 +19,7 @@ fn available(world: &World, target: CommandTarget) -> Vec<Command> {
 fn refusal(world: &World, target: CommandTarget, command: Command) -> Option<String> {
     let views = command_views(world, target, Direction::Both);
     let view = views.into_iter().find(|view| view.command == command);
-    view.expect("the command should be offered").refused
+    view.expect("the command should be offered").disabled_reason
 }
 
 fn execute(world: &mut World, target: CommandTarget, command: Command) {
@@ -56,7 +56,7 @@ fn every_enabled_command_succeeds() {
     let targets = [MEMBER_1, LINK, client_link, CommandTarget::Network];
     for target in targets.into_iter().chain(message) {
         for view in command_views(&world, target, Direction::Both) {
-            if view.refused.is_none() {
+            if view.disabled_reason.is_none() {
                 execute(&mut world.clone(), target, view.command);
             }
         }
@@ -66,7 +66,7 @@ fn every_enabled_command_succeeds() {
 #[test]
 fn disabled_command_has_a_reason() {
     let mut world = new_world(3);
-    let reason = refusal(&world, LINK, Command::Mend);
+    let reason = refusal(&world, LINK, Command::RestoreLink);
     assert_eq!(reason, Some(ActionError::NotCut.to_string()));
     assert_eq!(refusal(&world, LINK, Command::Cut), None);
     let reason = refusal(&world, CommandTarget::Network, Command::Heal);
@@ -88,8 +88,8 @@ fn single_member_leader_cannot_time_out_or_be_isolated() {
 fn one_way_cut_blocks_only_that_direction() {
     let mut world = new_world(3);
     for (direction, forward, back) in [
-        (Direction::There, false, true),
-        (Direction::Back, false, false),
+        (Direction::Forward, false, true),
+        (Direction::Reverse, false, false),
     ] {
         let cut = build_action(&world, LINK, direction, Command::Cut, &[]);
         world.act(cut).unwrap();
@@ -132,8 +132,8 @@ fn slow_link_command_toggles_latency() {
     };
     let before = latency(&world);
     for (command, gone) in [
-        (Command::SlowLink, Command::UsualSpeed),
-        (Command::UsualSpeed, Command::SlowLink),
+        (Command::SlowLink, Command::ResetLatency),
+        (Command::ResetLatency, Command::SlowLink),
     ] {
         let list = available(&world, LINK);
         assert!(list.contains(&command) && !list.contains(&gone));
@@ -146,7 +146,7 @@ fn slow_link_command_toggles_latency() {
 
 #[test]
 fn numbers_parse_without_rounding() {
-    let spec = Parameter::Latency.knob();
+    let spec = Parameter::Latency.spec();
     for (text, value) in [
         ("100", Ok(100_000)),
         (" 0.5 ", Ok(500)),
@@ -155,26 +155,26 @@ fn numbers_parse_without_rounding() {
         ("60000", Ok(60_000_000)),
         ("60000.001", Err(NumberError::OutOfRange)),
         ("-1", Err(NumberError::OutOfRange)),
-        ("", Err(NumberError::NoNumber)),
-        (".", Err(NumberError::NoNumber)),
-        ("ten", Err(NumberError::NoNumber)),
-        ("0.0001", Err(NumberError::NoNumber)),
+        ("", Err(NumberError::NotANumber)),
+        (".", Err(NumberError::NotANumber)),
+        ("ten", Err(NumberError::NotANumber)),
+        ("0.0001", Err(NumberError::NotANumber)),
         ("99999999999999999999", Err(NumberError::OutOfRange)),
     ] {
         assert_eq!(parse_number(text, &spec), value, "{text}");
     }
-    let rate = Parameter::ClockRate.knob();
+    let rate = Parameter::ClockRate.spec();
     assert_eq!(parse_number("−10", &rate), Ok(-100_000));
-    let count = Parameter::RecordsBack.knob();
+    let count = Parameter::RecordOffset.spec();
     assert_eq!(parse_number("1.0", &count), Ok(1));
-    assert_eq!(parse_number("1.5", &count), Err(NumberError::NoNumber));
+    assert_eq!(parse_number("1.5", &count), Err(NumberError::NotANumber));
 }
 
 #[test]
 fn formatted_numbers_round_trip() {
     for parameter in Parameter::ALL {
-        let spec = parameter.knob();
-        for value in [spec.usual, spec.least, spec.most, 1.max(spec.least)] {
+        let spec = parameter.spec();
+        for value in [spec.default, spec.min, spec.max, 1.max(spec.min)] {
             assert_eq!(parse_number(&spec.unit.format(value), &spec), Ok(value));
         }
     }

@@ -109,11 +109,9 @@ fields! {
     Elections: "set.elections" {
         Heartbeat: "set.heartbeat", number_input(Unit::Count, 1, HOUR_MS), raft.heartbeat_interval;
         /// The minimum election timeout.
-        #[doc(alias = "MinElectionTimeout")]
-        ElectionLeast: "set.election-least", number_input(Unit::Count, 1, HOUR_MS), raft.election_timeout;
+        MinElectionTimeout: "set.election-least", number_input(Unit::Count, 1, HOUR_MS), raft.election_timeout;
         /// The maximum election timeout.
-        #[doc(alias = "MaxElectionTimeout")]
-        ElectionMost: "set.election-most", number_input(Unit::Count, 1, HOUR_MS), raft.election_timeout_max;
+        MaxElectionTimeout: "set.election-most", number_input(Unit::Count, 1, HOUR_MS), raft.election_timeout_max;
         PreVote: "set.pre-vote", Switch, raft.pre_vote;
         CheckQuorum: "set.check-quorum", Switch, raft.check_quorum;
     }
@@ -212,11 +210,11 @@ impl FieldInput {
             FieldInput::Number(spec) => *spec,
         };
         let value = parse_number(text, &spec).map_err(|error| match error {
-            NumberError::NoNumber => tr!("set.no-number", text = text.trim()),
+            NumberError::NotANumber => tr!("set.no-number", text = text.trim()),
             NumberError::OutOfRange => tr!(
                 "set.range",
-                least = spec.unit.format(spec.least),
-                most = spec.unit.format(spec.most),
+                least = spec.unit.format(spec.min),
+                most = spec.unit.format(spec.max),
                 text = text.trim()
             ),
         })?;

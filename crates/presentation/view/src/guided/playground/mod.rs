@@ -100,7 +100,7 @@ pub fn supports_session(session: &Session) -> bool {
         && frame.members.iter().all(is_plain)
         && frame.links.iter().all(is_partition_cut)
         && frame.faults.is_empty()
-        && frame.vitals.modified.is_empty()
+        && frame.vitals.disabled_rules.is_empty()
 }
 
 fn is_unsettled_or_pending(world: &World) -> bool {

@@ -82,7 +82,7 @@ impl CaptionedRun {
         let mut end = session.clone();
         end.go_live();
         let steps = outline.timeline.steps.iter().enumerate();
-        let steps = steps.map(|(index, step)| step.from..=outline.end_of(index));
+        let steps = steps.map(|(index, step)| step.start..=outline.end_of(index));
         let mut views: Vec<BlockView> = outline.views().collect();
         if outline.view_of(0).is_none() && views.first().is_some_and(|it| *it != BlockView::Ring) {
             views.insert(0, BlockView::Ring);

@@ -450,12 +450,12 @@ fn chosen_elections_are_neither_narrated_nor_listed_as_actions() {
     while run.session.position() < run.outline.timeline.end {
         run.session.seek_step(run.session.steps() + 1);
         let frame = crate::scenes::frame_builder::frame(&run.session);
-        let sentence = frame.names.plain_text(&frame.sentence);
+        let sentence = frame.names.plain_text(&frame.status_line);
         assert!(
             frame.faults.is_empty() && !sentence.contains("script"),
             "{sentence}"
         );
-        assert!(frame.flights.iter().all(|it| it.stopped.is_none()));
+        assert!(frame.messages.iter().all(|it| it.held_since.is_none()));
         assert!(run.session.past_actions().all(|it| it.action.is_setup()));
     }
 }

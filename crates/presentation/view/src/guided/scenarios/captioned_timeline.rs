@@ -35,12 +35,15 @@ impl CaptionedTimeline {
             let next = statements.steps.iter().find(|it| it.line >= step.line);
             steps.push(Step {
                 line: step.line,
-                from: next.map_or(end, |it| it.from),
+                start: next.map_or(end, |it| it.start),
             });
             captions.push(join_comments(&step.caption, text));
             views.push(outline.view_of(number));
         }
-        let at_end = Step { line: 0, from: end };
+        let at_end = Step {
+            line: 0,
+            start: end,
+        };
         if steps.is_empty() {
             steps.push(statements.steps.first().unwrap_or(&at_end).clone());
             captions.push(String::new());
@@ -66,7 +69,7 @@ impl CaptionedTimeline {
     /// Makes the steps before `position` part of the setup.
     pub(super) fn skip_to(&mut self, position: Position) {
         let steps = &mut self.timeline.steps;
-        let skipped = steps.partition_point(|it| it.from < position);
+        let skipped = steps.partition_point(|it| it.start < position);
         let skipped = skipped.min(steps.len() - 1);
         steps.drain(..skipped);
         self.captions.drain(..skipped);
@@ -91,7 +94,7 @@ impl CaptionedTimeline {
 
     /// Returns the position at which the setup ends.
     pub fn start(&self) -> Position {
-        self.timeline.steps[0].from
+        self.timeline.steps[0].start
     }
 
     /// Returns the number of steps, without the conclusion.
@@ -101,20 +104,20 @@ impl CaptionedTimeline {
 
     pub fn end_of(&self, step: usize) -> Position {
         let next = self.timeline.steps.get(step + 1);
-        next.map_or(self.timeline.end, |it| it.from)
+        next.map_or(self.timeline.end, |it| it.start)
     }
 
     /// Returns the step to show at `position`. A boundary belongs to the steps on both sides, so `shown` stays if it fits.
     pub fn step_at(&self, position: Position, shown: usize) -> usize {
         let (steps, end) = (&self.timeline.steps, self.timeline.end);
         let position = position.clamp(self.start(), end);
-        let contains = |step: &usize| (steps[*step].from..=self.end_of(*step)).contains(&position);
+        let contains = |step: &usize| (steps[*step].start..=self.end_of(*step)).contains(&position);
         let mut candidates = [shown.min(steps.len() - 1)]
             .into_iter()
             .chain(0..steps.len());
         let step = candidates.find(contains).unwrap_or(0);
         // A caption stays until the reader moves on, so that it is there when its result is.
-        let next_is_due = self.describes_states && position > steps[step].from
+        let next_is_due = self.describes_states && position > steps[step].start
             || self.captions[step].is_empty() && position > self.start();
         step + usize::from(next_is_due && position == self.end_of(step) && step + 1 < steps.len())
     }

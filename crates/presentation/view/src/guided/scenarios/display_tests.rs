@@ -84,7 +84,7 @@ fn caption_with_only_a_view_is_a_step_that_takes_no_time() {
         "start 3 members/elect infra1/#A/put a 1 via leader/#B/view quorum/#C/view ring/get a/#D/view states/#End",
     );
     assert_eq!(describe(&steps), "A:- B:quorum C:ring D:states End:states");
-    let takes_time = |step: usize| steps.timeline.steps[step].from < steps.end_of(step);
+    let takes_time = |step: usize| steps.timeline.steps[step].start < steps.end_of(step);
     assert_eq!([0, 1, 2, 3].map(takes_time), [true, false, true, false]);
     // The request of A finishes before the table appears.
     let plain = load("start 3 members/elect infra1/#A/put a 1 via leader/#C/get a");

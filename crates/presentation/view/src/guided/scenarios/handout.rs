@@ -55,7 +55,7 @@ impl Handout {
             }
             // A figure's caption describes the state before its step, and so has no outcome.
             let position = if outline.describes_states {
-                step.from
+                step.start
             } else {
                 end
             };
@@ -63,9 +63,9 @@ impl Handout {
             let outcome = reviews
                 .find(|it| it.line == step.line || review.steps.len() == 1)
                 .filter(|it| {
-                    is_step && step.from < position && it.outcome != tr!("review.nothing")
+                    is_step && step.start < position && it.outcome != tr!("review.nothing")
                 });
-            let range = (step.from.time < end.time).then_some((step.from, end));
+            let range = (step.start.time < end.time).then_some((step.start, end));
             panels.push(HandoutPanel {
                 number: (is_step && step_count > 1).then_some(index + 1),
                 caption,
@@ -257,7 +257,7 @@ mod tests {
         for (panel, step) in figure.panels.iter().zip(&run.outline.timeline.steps) {
             assert_eq!(
                 (panel.position, panel.view, &*panel.outcome),
-                (step.from, BlockView::Logs, "")
+                (step.start, BlockView::Logs, "")
             );
         }
         let panels = built_in("first-election").panels;

@@ -66,7 +66,7 @@ impl ScriptLoader {
             steps: starts
                 .map(|it| Step {
                     line: it.line,
-                    from: it.from,
+                    start: it.from,
                 })
                 .collect(),
             end: self.runner.session().position(),

@@ -83,8 +83,7 @@ pub struct Step {
     /// The statement's line number in the script, starting at 1.
     pub line: usize,
     /// The position of the simulation run when the statement started.
-    #[doc(alias = "start")]
-    pub from: Position,
+    pub start: Position,
 }
 
 /// The mapping from a scenario's script statements to positions in its recorded run.
@@ -102,8 +101,8 @@ pub struct ScriptTimeline {
 /// Returns a message if the recording cannot be decoded or replayed.
 pub fn load_recording(scenario: &Scenario) -> Result<(Session, ScriptTimeline), String> {
     let (code, _) = scenario.played.split_once('\n').unwrap_or_default();
-    let saved = Saved::from_text(code).map_err(|error| error.wording())?;
-    let session = saved.replay().map_err(|error| error.wording())?;
+    let saved = Saved::from_text(code).map_err(|error| error.localize())?;
+    let session = saved.replay().map_err(|error| error.localize())?;
     Ok((session, script_timeline(scenario)))
 }
 
@@ -120,7 +119,7 @@ pub fn script_timeline(scenario: &Scenario) -> ScriptTimeline {
         positions.push(end);
     }
     let steps = statement_lines(scenario.script).zip(positions);
-    let steps = steps.map(|(line, from)| Step { line, from });
+    let steps = steps.map(|(line, start)| Step { line, start });
     let steps = steps.collect();
     ScriptTimeline { steps, end }
 }
@@ -181,20 +180,20 @@ impl ScriptTimeline {
 
     /// Returns the number of script statements that have completed at `position`.
     pub fn completed_steps(&self, position: Position) -> usize {
-        let started = self.steps.partition_point(|step| step.from <= position);
+        let started = self.steps.partition_point(|step| step.start <= position);
         // A statement completes where the next one starts.
         started.saturating_sub(usize::from(position < self.end))
     }
 
     /// Returns the last position before `position` at which a script statement starts.
     pub fn previous_boundary(&self, position: Position) -> Option<Position> {
-        let mut earlier = self.steps.iter().rev().map(|step| step.from);
+        let mut earlier = self.steps.iter().rev().map(|step| step.start);
         earlier.find(|boundary| *boundary < position)
     }
 
     /// Returns the first position after `position` at which a script statement starts or the script ends.
     pub fn next_boundary(&self, position: Position) -> Option<Position> {
-        let mut later = self.steps.iter().map(|step| step.from).chain([self.end]);
+        let mut later = self.steps.iter().map(|step| step.start).chain([self.end]);
         later.find(|boundary| *boundary > position)
     }
 }
@@ -206,11 +205,9 @@ pub struct ScriptProgress {
     /// statements before the branch point count.
     pub done: usize,
     /// Whether the user has intervened, so that the run is on a branch other than the scenario's.
-    #[doc(alias = "has_branched")]
-    pub is_own: bool,
+    pub has_branched: bool,
     /// Whether there is a previous statement boundary to seek to, and whether there is a next one.
-    #[doc(alias = "can_seek")]
-    pub ends: (bool, bool),
+    pub can_seek: (bool, bool),
 }
 
 /// Returns the playhead's progress through a scenario's script. `branch` is the timeline branch on which the scenario's
@@ -225,8 +222,8 @@ pub fn script_progress(
     let forward = timeline.next_boundary(position).is_some();
     ScriptProgress {
         done: timeline.completed_steps(position),
-        is_own: session.current_branch() != branch,
-        ends: (back, forward),
+        has_branched: session.current_branch() != branch,
+        can_seek: (back, forward),
     }
 }
 
@@ -259,7 +256,7 @@ mod tests {
         while !loader.step().unwrap() {}
         let (timeline, mut session) = (loader.timeline(), loader.runner.session().clone());
         let (mut numbers, mut before) = (String::new(), Position::START);
-        let starts = timeline.steps.iter().map(|step| step.from);
+        let starts = timeline.steps.iter().map(|step| step.start);
         for position in starts.chain([timeline.end]) {
             let (steps, time) = (position.step - before.step, position.time.0 - before.time.0);
             write!(numbers, "{steps} {time} ").unwrap();
@@ -311,7 +308,7 @@ mod tests {
                 assert_eq!(session.position(), boundary, "{name}");
                 let previous = timeline.previous_boundary(boundary);
                 assert!(previous.is_some_and(|before| before < boundary));
-                let started = timeline.steps.iter().filter(|step| step.from < boundary);
+                let started = timeline.steps.iter().filter(|step| step.start < boundary);
                 let completed = timeline.completed_steps(boundary);
                 assert!(completed >= started.count(), "{name}");
                 position = boundary;
@@ -347,30 +344,30 @@ mod tests {
                 _ => None,
             });
         let mut steps = timeline.steps.iter();
-        let crash = steps.rposition(|step| step.from.step < next.unwrap());
+        let crash = steps.rposition(|step| step.start.step < next.unwrap());
         let crash = crash.unwrap();
-        session.seek_position(timeline.steps[crash].from);
+        session.seek_position(timeline.steps[crash].start);
         let done = script_progress(&timeline, &session, branch).done;
         assert_eq!(done, crash, "the crash is the next statement");
         session.step();
         assert_eq!(script_progress(&timeline, &session, branch).done, crash + 1);
-        assert!(script_progress(&timeline, &session, branch).ends.0);
+        assert!(script_progress(&timeline, &session, branch).can_seek.0);
     }
 
     #[test]
     fn user_action_branches_off_the_scenario() {
         let (mut session, timeline) = open_by_name("leader-crash");
         let branch = session.current_branch();
-        session.seek_position(timeline.steps[2].from);
+        session.seek_position(timeline.steps[2].start);
         let before = script_progress(&timeline, &session, branch);
-        assert!(!before.is_own);
+        assert!(!before.has_branched);
         session.act(Action::Crash { member: NodeId(1) }).unwrap();
         session.advance(5_000_000);
         let branched = script_progress(&timeline, &session, branch);
-        assert!(branched.is_own);
+        assert!(branched.has_branched);
         assert_eq!(branched.done, before.done, "progress stops at the fork");
         session.switch_branch(branch).unwrap();
-        assert!(!script_progress(&timeline, &session, branch).is_own);
+        assert!(!script_progress(&timeline, &session, branch).has_branched);
     }
 
     #[test]

@@ -49,7 +49,7 @@ fn position_of_comment(scenario: &Scenario, prefix: &str) -> Option<Position> {
         .filter(|it| it.text(scenario.script).starts_with(prefix));
     let line = comments.last()?.line;
     let steps = script_timeline(scenario).steps;
-    Some(steps.iter().find(|it| it.line > line)?.from)
+    Some(steps.iter().find(|it| it.line > line)?.start)
 }
 
 /// The labels of the panels of Figure 8. A panel's caption starts with its label.

@@ -154,7 +154,7 @@ impl RequestRow {
                 _ => lines.join(" "),
             }),
             OutcomeView::Failed(error) => Some(format!("{error} {}", tr!("write.refused"))),
-            OutcomeView::Unknown(error) => Some(format!("{error} {}", tr!("write.unknown"))),
+            OutcomeView::Indeterminate(error) => Some(format!("{error} {}", tr!("write.unknown"))),
         }
     }
 

@@ -43,19 +43,16 @@ pub struct Knowledge {
     pub term: Term,
     pub timer: Option<TimerView>,
     /// The member itself and all peers that it knows of, sorted by ID.
-    #[doc(alias = "peers")]
-    pub ring: Vec<Peer>,
+    pub peers: Vec<Peer>,
     /// The message that the member has just received. If there is none, `Err` holds the text to show instead.
     pub message: Result<ReceivedMessage, String>,
     /// The latest entries of the member's log.
     pub log: Vec<(Index, LogCell)>,
     /// Descriptions of the member's role, log, vote and election timer.
-    #[doc(alias = "own_state")]
-    pub facts: Vec<OwnStateRow>,
+    pub own_state: Vec<OwnStateRow>,
     /// A description of the member's latest decision, such as granting a vote. `None` if the member has made no
     /// decision since it last received a message.
-    #[doc(alias = "last_decision")]
-    pub deed: Option<String>,
+    pub last_decision: Option<String>,
 }
 
 /// A cluster member, as another member knows it from the messages that it has received.
@@ -64,18 +61,15 @@ pub struct Peer {
     pub id: NodeId,
     pub name: String,
     /// The abbreviated name shown in the peer's circle.
-    #[doc(alias = "monogram")]
-    pub sign: String,
+    pub monogram: String,
     /// The peer's term, or `None` if no recent message has revealed it.
     pub term: Option<Term>,
     /// Whether the peer was the leader according to its latest messages.
-    #[doc(alias = "was_leader")]
-    pub led: bool,
+    pub was_leader: bool,
     /// The age of the peer's last message as text, e.g. `heard 45 ms ago`.
     pub heard: String,
     /// The leader's match index for this peer. `None` if it is 0, or if the cluster is viewed from a non-leader.
-    #[doc(alias = "match_index")]
-    pub stored: Option<Index>,
+    pub match_index: Option<Index>,
 }
 
 /// A labelled row that describes a member's own role, log, vote or election timer.
@@ -139,13 +133,13 @@ pub fn knowledge(
         role,
         term: node.map_or(member.persistent_state().hard_state.term, Node::term),
         timer,
-        ring: known_peers(session, member, &history, &names),
+        peers: known_peers(session, member, &history, &names),
         message: recent
             .and_then(|last| message::describe_delivery(last, now, &names))
             .ok_or_else(silence),
         log: log.map(|index| (index, cell(index))).collect(),
-        facts: own_state::describe_own_state(member, timer_us, &names),
-        deed: decision.map(|decision| names.plain_text(&decision.sentence)),
+        own_state: own_state::describe_own_state(member, timer_us, &names),
+        last_decision: decision.map(|decision| names.plain_text(&decision.spans)),
     })
 }
 
@@ -167,12 +161,12 @@ fn known_peers(
     ids.insert(member.id());
     let labels: Vec<String> = ids.iter().map(|id| names.member(*id)).collect();
     let signs = names::ascii_monograms(&labels.iter().map(String::as_str).collect::<Vec<&str>>());
-    let peer = |((id, name), sign): ((NodeId, String), String)| Peer {
+    let peer = |((id, name), monogram): ((NodeId, String), String)| Peer {
         id,
         name,
-        sign,
+        monogram,
         term: contact(&id).and_then(|contact| contact.term),
-        led: contact(&id).is_some_and(|contact| contact.was_leader),
+        was_leader: contact(&id).is_some_and(|contact| contact.was_leader),
         heard: match contact(&id).map(|contact| (now.since(contact.at), contact.was_leader)) {
             Some((..500, true)) => tr!("know.leads-now").to_owned(),
             Some((..500, false)) => tr!("know.heard-now").to_owned(),
@@ -182,7 +176,7 @@ fn known_peers(
             None if history.covers_uptime(now) => tr!("know.not-heard").to_owned(),
             None => tr!("know.long-not-heard", n = LOOKBACK_US / 1_000_000),
         },
-        stored: { node.and_then(|node| node.progress(id)) }
+        match_index: { node.and_then(|node| node.progress(id)) }
             .map(|progress| progress.match_index)
             .filter(|index| *index > Index(0)),
     };

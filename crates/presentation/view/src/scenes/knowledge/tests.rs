@@ -13,7 +13,7 @@ fn knowledge_of(session: &Session, member: NodeId) -> Knowledge {
 }
 
 fn own_state_lines(known: &Knowledge) -> Vec<String> {
-    let lines = known.facts.iter().map(|row| row.line.to_string());
+    let lines = known.own_state.iter().map(|row| row.line.to_string());
     lines.collect()
 }
 
@@ -36,11 +36,11 @@ fn follower_of(leader: NodeId) -> NodeId {
 fn chaos_sessions() -> impl Iterator<Item = Session> {
     let profiles = Profile::ALL.into_iter().zip(1..);
     profiles.map(|(profile, seed)| {
-        let (members, events, rules) = (5, 1_500, Rules::all());
+        let (members, steps, rules) = (5, 1_500, Rules::all());
         let case = Case {
             seed,
             members,
-            events,
+            steps,
             profile,
             rules,
         };
@@ -111,10 +111,10 @@ fn isolated_leader_only_observes_silence() {
     let expected = format!("You are the leader of term {term}.");
     assert_eq!(own_state_lines(&isolated)[0], expected);
     assert_eq!(message_text(&isolated), "No messages for 2.0 s.");
-    let other = isolated.ring.iter().find(|peer| peer.id != old).unwrap();
-    assert_eq!((other.term, other.led), (Some(term), false));
+    let other = isolated.peers.iter().find(|peer| peer.id != old).unwrap();
+    assert_eq!((other.term, other.was_leader), (Some(term), false));
     assert_eq!(other.heard, "last contact 2.0 s ago");
-    assert_eq!(other.stored, Some(Index(1)));
+    assert_eq!(other.match_index, Some(Index(1)));
     session.advance(LOOKBACK_US);
     let later = knowledge_of(&session, old);
     assert_eq!(message_text(&later), "No messages for over 10 s.");
@@ -127,8 +127,8 @@ fn peers_keep_their_last_known_role() {
     session.act(Action::Crash { member: leader }).unwrap();
     session.advance(20_000);
     let known = knowledge_of(&session, me);
-    let dead = known.ring.iter().find(|peer| peer.id == leader).unwrap();
-    assert!(dead.led && dead.stored.is_none() && dead.heard.starts_with("was leader "));
+    let dead = known.peers.iter().find(|peer| peer.id == leader).unwrap();
+    assert!(dead.was_leader && dead.match_index.is_none() && dead.heard.starts_with("was leader "));
     let expected = format!(
         "infra{leader}: I am the leader of term {}. Entries up to index 1 are committed.",
         known.term
@@ -145,13 +145,13 @@ fn crash_clears_messages_but_keeps_persistent_state() {
     session.act(Action::Crash { member }).unwrap();
     let down = knowledge_of(&session, member);
     assert_eq!((down.role, down.timer), (RoleView::Crashed, None));
-    assert_eq!((down.ring.len(), down.log.len()), (3, 1));
+    assert_eq!((down.peers.len(), down.log.len()), (3, 1));
     assert_eq!(own_state_lines(&down)[2], own_state_lines(&before)[2]);
     assert_eq!(message_text(&down), "You are down and receive no messages.");
     session.act(Action::Restart { member }).unwrap();
     let back = knowledge_of(&session, member);
-    let is_unknown = |peer: &Peer| !peer.led && peer.heard == "no contact yet";
-    assert!(back.ring.iter().all(is_unknown));
+    let is_unknown = |peer: &Peer| !peer.was_leader && peer.heard == "no contact yet";
+    assert!(back.peers.iter().all(is_unknown));
     assert_eq!(message_text(&back), "No messages since you started.");
 }
 
@@ -186,7 +186,7 @@ fn vote_position_shows_request_and_log_at_that_time() {
     assert_eq!(message_text(&then), request);
     assert_eq!(own_state_lines(&then)[1], "Your log is empty.");
     let decision = format!("infra{me} votes for infra{leader}");
-    assert!(then.deed.unwrap().starts_with(&decision));
+    assert!(then.last_decision.unwrap().starts_with(&decision));
     session.seek(SimTime::ZERO);
     assert_eq!(vote_timeline_position(&session, me), None);
 }

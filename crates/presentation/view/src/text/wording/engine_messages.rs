@@ -8,12 +8,11 @@ use quorum_words::{slug, tr_source};
 /// A value that can be described in the current UI language, such as an engine error.
 pub trait Wording {
     /// Returns the localized description. Use [`Names::localize`] instead if the text may mention members.
-    #[doc(alias = "localize")]
-    fn wording(&self) -> String;
+    fn localize(&self) -> String;
 }
 
 impl<T: Localize + ?Sized> Wording for T {
-    fn wording(&self) -> String {
+    fn localize(&self) -> String {
         self.phrase().render(&translated_template)
     }
 }
@@ -66,9 +65,9 @@ mod tests {
 
     /// Returns the `Display` output of `value`, its English description and its Portuguese description.
     fn renderings(value: &(impl Localize + ToString)) -> [String; 3] {
-        let english = value.wording();
+        let english = value.localize();
         set_language(Language::Portuguese);
-        let portuguese = value.wording();
+        let portuguese = value.localize();
         set_language(Language::English);
         [value.to_string(), english, portuguese]
     }
@@ -116,7 +115,7 @@ mod tests {
             later: evidence(2, 8),
         };
         assert_eq!(
-            violation.wording(),
+            violation.localize(),
             "Election Safety is violated: infra1 is the leader of term 2, but infra2 is the leader of term 2"
         );
     }

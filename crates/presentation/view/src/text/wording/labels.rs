@@ -272,7 +272,7 @@ fn tr_owned(key: Key) -> String {
 
 /// Returns the localized name of a client, such as `client A`.
 pub fn client_name(id: ClientId) -> String {
-    id.wording()
+    id.localize()
 }
 
 /// Returns the letter in a client's name, such as `A`.

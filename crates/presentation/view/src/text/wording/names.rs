@@ -66,7 +66,7 @@ pub fn outcome_class(outcome: &OutcomeView) -> &'static str {
         OutcomeView::Pending => "pending",
         OutcomeView::Done(_) => "done",
         OutcomeView::Failed(_) => "failed",
-        OutcomeView::Unknown(_) => "unknown",
+        OutcomeView::Indeterminate(_) => "unknown",
     }
 }
 

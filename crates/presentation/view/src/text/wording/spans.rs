@@ -8,8 +8,8 @@ use std::fmt::Display;
 pub fn tr_spans(key: Key, args: &[(&str, TextSpan)]) -> Vec<TextSpan> {
     template_parts(key)
         .filter_map(|part| match part {
-            TemplatePart::Words(text) => Some(TextSpan::Text(text.to_owned())),
-            TemplatePart::Place(name) => args
+            TemplatePart::Literal(text) => Some(TextSpan::Text(text.to_owned())),
+            TemplatePart::Placeholder(name) => args
                 .iter()
                 .find(|(other, _)| *other == name)
                 .map(|(_, span)| span.clone()),

@@ -22,7 +22,7 @@ pub(super) fn texts(figure: &Figure) -> Vec<&str> {
         .diagram
         .shapes
         .iter()
-        .filter_map(|shape| match &shape.form {
+        .filter_map(|shape| match &shape.geometry {
             Geometry::Text(_, text) => Some(&text[..]),
             _ => None,
         });
@@ -229,7 +229,10 @@ fn step_is_fitted_without_its_idle_time_and_stays_steady_while_it_plays() {
             "seed {seed}: {first:?}"
         );
         assert!(
-            fitted(&session, BLOCK, write).diagram.spots.is_empty()
+            fitted(&session, BLOCK, write)
+                .diagram
+                .hit_targets
+                .is_empty()
                 || from.since(start.time) < 20_000
         );
         for time in [from, from.after(12_000), to, end.time] {

@@ -33,7 +33,7 @@ fn write_has_only_its_own_messages() {
         // With seed 26, a repeated acknowledgement overtakes the first one and completes the quorum.
         let expected = 2 + 3 * (members - 1) + usize::from(seed == 26);
         assert_eq!(
-            figure.diagram.spots.len(),
+            figure.diagram.hit_targets.len(),
             expected,
             "seed {seed}: {:#?}",
             figure.transcript
@@ -58,10 +58,10 @@ fn heartbeats_are_drawn_on_request_or_when_selected() {
     );
     let heartbeat = all
         .diagram
-        .spots
+        .hit_targets
         .iter()
         .find(|it| it.description.contains("heartbeat"));
-    if let Selectable::Message(flight) = heartbeat.unwrap().thing {
+    if let Selectable::Message(flight) = heartbeat.unwrap().target {
         options.message = Some(flight);
     }
     assert_eq!(
@@ -110,10 +110,10 @@ fn appends_acknowledgements_and_the_commit_differ_in_shape_and_label() {
                 "2 committed",
             ],
         );
-        let is_bold = |shape: &&Shape| matches!(&shape.form, Geometry::Path(path) if path.matches('M').count() > 2);
+        let is_bold = |shape: &&Shape| matches!(&shape.geometry, Geometry::Path(path) if path.matches('M').count() > 2);
         let bold: Vec<&Shape> = figure.diagram.shapes.iter().filter(is_bold).collect();
         assert_eq!(bold.len(), usize::from(members) - 1);
-        assert!(bold.iter().all(|shape| shape.look == ShapeStyle::Request));
+        assert!(bold.iter().all(|shape| shape.style == ShapeStyle::Request));
         assert_eq!(figure.diagram.count(ShapeStyle::Commit), 1);
         assert!(
             texts(&figure)
@@ -145,7 +145,7 @@ fn transcript_has_the_facts_in_time_order() {
     assert!(
         figure
             .diagram
-            .spots
+            .hit_targets
             .iter()
             .all(|it| figure.transcript.contains(&it.description))
     );
@@ -160,7 +160,7 @@ fn line_separates_the_sides_of_a_partition_only_if_their_lanes_are_apart() {
         session.act(Action::Partition { groups }).unwrap();
         session.advance(80_000);
         let figure = fitted(&session, BLOCK, None);
-        assert_eq!(figure.diagram.count(ShapeStyle::Refused), lines);
+        assert_eq!(figure.diagram.count(ShapeStyle::Failed), lines);
         assert_texts(&figure, &["links cut"]);
     }
 }
@@ -172,7 +172,7 @@ fn still_has_nothing_past_its_right_edge() {
     put(&mut session, leader);
     session.advance(20_000);
     for shape in fitted(&session, BLOCK, None).diagram.shapes {
-        let right = match &shape.form {
+        let right = match &shape.geometry {
             Geometry::Rect(at, width, _) => at.x + width,
             Geometry::Path(path) => path.split_once('H').map_or(0.0, |it| it.1.parse().unwrap()),
             Geometry::Text(..) => 0.0,
@@ -228,7 +228,7 @@ fn check_labels(diagram: &Diagram, size: (f64, f64), seed: u64) -> usize {
     };
     let mut areas: Vec<Rect> = Vec::new();
     for shape in &diagram.shapes {
-        if let Geometry::Text(at, text) = &shape.form {
+        if let Geometry::Text(at, text) = &shape.geometry {
             let area = labels::text_bounds(*at, text);
             assert!(
                 plot.contains_rect(&area),
@@ -253,7 +253,7 @@ fn messages_after_the_playhead_neither_hide_heartbeats_nor_have_labels() {
     put(&mut session, leader);
     session.advance(5_000);
     let figure = fitted(&session, BLOCK, None);
-    assert_eq!(figure.diagram.count(ShapeStyle::Flying), 2);
+    assert_eq!(figure.diagram.count(ShapeStyle::InFlight), 2);
     assert!(!texts(&figure).contains(&"append 2"));
     session.seek_position(before);
     assert_texts(&fitted(&session, BLOCK, None), &["heartbeat"]);

@@ -117,7 +117,11 @@ fn message_line_spans_send_to_arrival() {
             continue;
         };
         let message = Selectable::Message(*flight);
-        let Some(line) = diagram.spots.iter().find(|line| line.thing == message) else {
+        let Some(line) = diagram
+            .hit_targets
+            .iter()
+            .find(|line| line.target == message)
+        else {
             continue;
         };
         seen += 1;
@@ -139,9 +143,9 @@ fn only_visible_range_is_drawn() {
     }
     let all = sequence(&session, &default_options(&session));
     assert!(all.shapes.len() < 400, "{}", all.shapes.len());
-    let left = all.spots.iter().map(|line| line.from.x);
+    let left = all.hit_targets.iter().map(|line| line.from.x);
     assert!(left.fold(f64::MAX, f64::min) >= GUTTER_WIDTH - 0.1);
-    assert!(all.spots.iter().all(|line| line.to.x <= SIZE.0 + 0.1));
+    assert!(all.hit_targets.iter().all(|line| line.to.x <= SIZE.0 + 0.1));
 }
 
 #[test]
@@ -157,7 +161,7 @@ fn arrivals_after_playhead_are_hidden() {
     let plot = Plot::new(options.view, SIZE);
     let diagram = sequence(&session, &options);
     let is_delivered = |line: &&HitTarget| line.description.contains("arrived");
-    let mut delivered = diagram.spots.iter().filter(is_delivered);
+    let mut delivered = diagram.hit_targets.iter().filter(is_delivered);
     assert!(delivered.clone().count() > 3);
     assert!(delivered.all(|line| line.to.x <= plot.x(then) + 0.1));
 }
@@ -172,11 +176,11 @@ fn lost_messages_end_in_a_cross_and_cuts_and_crashes_are_drawn() {
     session.advance(120_000);
     let diagram = sequence(&session, &default_options(&session));
     assert!(diagram.count(ShapeStyle::Lost) > 0);
-    assert_eq!(diagram.count(ShapeStyle::Cut), 1);
+    assert_eq!(diagram.count(ShapeStyle::Partition), 1);
     assert_eq!(diagram.count(ShapeStyle::Crash), 1);
     assert!(diagram.count(ShapeStyle::Crashed) >= 1);
     let is_lost = |line: &&HitTarget| line.description.contains("lost");
-    let lost = diagram.spots.iter().find(is_lost).unwrap();
+    let lost = diagram.hit_targets.iter().find(is_lost).unwrap();
     let lane_ys: Vec<f64> = diagram.lanes.iter().map(|lane| lane.y).collect();
     assert!(!lane_ys.contains(&lost.to.y), "must stop short of the lane");
 }
@@ -196,7 +200,7 @@ fn labels_do_not_overlap() {
         let areas: Vec<_> = diagram
             .shapes
             .iter()
-            .filter_map(|shape| match &shape.form {
+            .filter_map(|shape| match &shape.geometry {
                 Geometry::Text(at, text) => Some(labels::text_bounds(*at, text)),
                 _ => None,
             })
@@ -214,14 +218,14 @@ fn hit_test_finds_nearest_message_within_reach() {
     put(&mut session, leader);
     session.advance(40_000);
     let diagram = sequence(&session, &default_options(&session));
-    let line = &diagram.spots[2];
+    let line = &diagram.hit_targets[2];
     let middle = line.from.lerp(line.to, 0.5);
     let found = diagram.hit_test(middle, 8.0).unwrap();
     assert!(distance_to_segment(middle, found.from, found.to) < 0.1);
     assert!(diagram.hit_test(Point::new(-500.0, -500.0), 8.0).is_none());
-    let next = diagram.next_target(Some(line.thing), true).unwrap();
-    assert_eq!(next.thing, diagram.spots[3].thing);
-    let first = diagram.spots[0].thing;
+    let next = diagram.next_target(Some(line.target), true).unwrap();
+    assert_eq!(next.target, diagram.hit_targets[3].target);
+    let first = diagram.hit_targets[0].target;
     assert!(diagram.next_target(Some(first), false).is_none());
 }
 
@@ -240,7 +244,7 @@ fn messages_with_selected_entry_are_highlighted() {
     let selected = |look| {
         let shapes = diagram.shapes.iter();
         shapes
-            .filter(|shape| shape.selected && shape.look == look)
+            .filter(|shape| shape.selected && shape.style == look)
             .count()
     };
     assert_eq!(selected(ShapeStyle::Request), 2, "one append per follower");
@@ -277,7 +281,7 @@ fn labels_one_heartbeat_per_round_and_every_append() {
     let diagram = sequence(&session, &default_options(&session));
     let named = |prefix: &str| -> Vec<f64> {
         let labels = diagram.shapes.iter();
-        let labels = labels.filter_map(|shape| match &shape.form {
+        let labels = labels.filter_map(|shape| match &shape.geometry {
             Geometry::Text(at, text) if text.starts_with(prefix) => Some(at.x),
             _ => None,
         });

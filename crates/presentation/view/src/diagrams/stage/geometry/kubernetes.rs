@@ -21,14 +21,11 @@ pub struct KubernetesLayout {
     /// The total height of the demo above the etcd members, including the API server's bar.
     pub height: f64,
     /// The height of the API server's bar, which separates the worker nodes from the etcd members.
-    #[doc(alias = "api_server_height")]
-    pub border: f64,
+    pub api_server_height: f64,
     /// The base font size of the Kubernetes demo's labels, such as the names of worker nodes, in pixels.
-    #[doc(alias = "font_size")]
-    pub letters: f64,
+    pub font_size: f64,
     /// One platform per worker node, on which its Pods are drawn.
-    #[doc(alias = "worker_platforms")]
-    pub slabs: Vec<Rect>,
+    pub worker_platforms: Vec<Rect>,
     /// The two boxes that represent kubectl and the controllers, in the upper corners of the etcd members' area.
     pub cards: [Rect; 2],
     /// The width of a Pod, unless it shrinks to fit on a crowded worker node.
@@ -53,8 +50,8 @@ impl KubernetesLayout {
         let pod = { space * 0.21 - 26.0 }.clamp(24.0, 74.0);
         let pod = pod.min(slab / (MAX_FULL_SIZE_PODS * POD_SPACING_FACTOR));
         let font = { 10.5 + pod / 16.0 }.clamp(12.0, 15.0);
-        let (border, thickness) = (font * 2.0 - 2.0, (pod / 9.0).max(4.0));
-        let ground = -border - font * 1.6 - pod * 0.16 - thickness;
+        let (api_server_height, thickness) = (font * 2.0 - 2.0, (pod / 9.0).max(4.0));
+        let ground = -api_server_height - font * 1.6 - pod * 0.16 - thickness;
         let left = (width - pitch * workers as f64 + pitch - slab) / 2.0;
         let slab = |i: usize| Rect {
             left: left + pitch * i as f64,
@@ -74,9 +71,9 @@ impl KubernetesLayout {
         KubernetesLayout {
             // Leave space for a caption above the Pods.
             height: controls + font * 1.9 + pod * (POD_SIZE.1 / POD_SIZE.0 + 0.06) - ground,
-            border,
-            letters: font,
-            slabs: (0..workers).map(slab).collect(),
+            api_server_height,
+            font_size: font,
+            worker_platforms: (0..workers).map(slab).collect(),
             cards: [first, card(width - first.right)],
             pod_width: pod,
         }
@@ -108,15 +105,18 @@ impl KubernetesLayout {
 
     /// Returns the midpoint of the baseline of a worker node's name.
     pub fn worker_name_position(&self, slab: &Rect) -> Point {
-        let middle = (slab.bottom - self.border) / 2.0;
-        Point::new((slab.left + slab.right) / 2.0, middle + self.letters * 0.33)
+        let middle = (slab.bottom - self.api_server_height) / 2.0;
+        Point::new(
+            (slab.left + slab.right) / 2.0,
+            middle + self.font_size * 0.33,
+        )
     }
 
     /// Returns the bounding box of a worker node, including its Pods, their caption and its name.
     pub fn worker_bounds(&self, slab: &Rect) -> Rect {
         Rect {
-            top: slab.top - self.pod_width * POD_SIZE.1 / POD_SIZE.0 - self.letters * 1.8,
-            bottom: -self.border - 2.0,
+            top: slab.top - self.pod_width * POD_SIZE.1 / POD_SIZE.0 - self.font_size * 1.8,
+            bottom: -self.api_server_height - 2.0,
             ..*slab
         }
     }
@@ -151,7 +151,7 @@ mod tests {
             let layout = KubernetesLayout::new(workers, size, true);
             assert!(layout.height <= size.1 / 2.0, "{size:?}: {}", layout.height);
             let mut right = 0.0;
-            for slab in &layout.slabs {
+            for slab in &layout.worker_platforms {
                 let is_in_order = right < slab.left && slab.right < size.0;
                 assert!(is_in_order, "{size:?} {slab:?}");
                 assert!(layout.worker_bounds(slab).top >= -layout.height);

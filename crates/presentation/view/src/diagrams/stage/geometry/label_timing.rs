@@ -16,8 +16,7 @@ pub struct Trajectory {
     pub from: (Point, u64),
     pub to: (Point, u64),
     /// The width and height of the message when its label is shown, in pixels.
-    #[doc(alias = "label_size")]
-    pub card: (f64, f64),
+    pub label_size: (f64, f64),
 }
 
 impl Trajectory {
@@ -51,11 +50,11 @@ impl StageLayout {
             let Some(at) = path.at(now) else {
                 return false;
             };
-            let label = Rect::around(at, path.card.0, path.card.1);
+            let label = Rect::around(at, path.label_size.0, path.label_size.1);
             let collides = |(other, shown): &(Trajectory, Option<LabelInterval>)| {
                 let is_shown = shown.is_some_and(|(from, until)| (from..=until).contains(&now));
                 let size = if is_shown {
-                    other.card
+                    other.label_size
                 } else {
                     UNLABELLED_MESSAGE_SIZE
                 };
@@ -98,11 +97,11 @@ mod tests {
     }
 
     fn trajectory(layout: &StageLayout, from: u64, to: u64, sent: u64) -> Trajectory {
-        let at = |id| layout.member(NodeId(id)).unwrap().at;
+        let at = |id| layout.member(NodeId(id)).unwrap().position;
         Trajectory {
             from: (at(from), sent),
             to: (at(to), sent + 1_000),
-            card: CARD_SIZE,
+            label_size: CARD_SIZE,
         }
     }
 
@@ -158,7 +157,10 @@ mod tests {
     fn a_label_that_would_only_flicker_is_not_shown() {
         let layout = layout();
         let near = Trajectory {
-            to: (layout.member(NodeId(1)).unwrap().at.moved(30.0, 0.0), 1_000),
+            to: (
+                layout.member(NodeId(1)).unwrap().position.moved(30.0, 0.0),
+                1_000,
+            ),
             ..trajectory(&layout, 1, 3, 0)
         };
         assert_eq!(

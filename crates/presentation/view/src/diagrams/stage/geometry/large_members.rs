@@ -182,7 +182,7 @@ impl StageLayout {
             if radius >= MIN_RADIUS_FOR_ROLE_LABEL && stage_fits_details(size) {
                 (radius, LabelPlace::Below)
             } else {
-                (radius, LabelPlace::Name)
+                (radius, LabelPlace::NameOnly)
             }
         });
         let unnamed = UNLABELLED_MEMBER_RADII.map(|radius| (radius, LabelPlace::Hidden));
@@ -319,7 +319,11 @@ impl StageLayout {
 
     /// Returns the areas of a member's circle, label, leader crown and badge for an unapplied write, in that order.
     pub(crate) fn member_part_areas(&self, member: &MemberPlace) -> [Rect; 4] {
-        let (sizes, at, reach) = (self.member_metrics(), member.at, self.timer_radius() + 2.0);
+        let (sizes, at, reach) = (
+            self.member_metrics(),
+            member.position,
+            self.timer_radius() + 2.0,
+        );
         let strip = |width: f64, top: f64, bottom: f64| {
             Rect::around(at.moved(0.0, (top + bottom) / 2.0), width, bottom - top)
         };
@@ -349,12 +353,14 @@ impl StageLayout {
         let members = self.members.iter();
         let with_role = members.filter(|it| it.label == LabelPlace::Below);
         with_role.map(move |member| {
-            let left = (member.at.x - width / 2.0).min(self.width - width).max(0.0);
+            let left = (member.position.x - width / 2.0)
+                .min(self.width - width)
+                .max(0.0);
             Rect {
                 left,
-                top: member.at.y + sizes.name_baseline,
+                top: member.position.y + sizes.name_baseline,
                 right: left + width,
-                bottom: member.at.y + sizes.bottom_extent(member.label),
+                bottom: member.position.y + sizes.bottom_extent(member.label),
             }
         })
     }
@@ -381,7 +387,7 @@ impl StageLayout {
     pub(in crate::diagrams::stage) fn power_button_area(&self, member: &MemberPlace) -> Rect {
         let (offset, radius) = self.member_metrics().power_button();
         Rect::around(
-            member.at.moved(offset.x, offset.y),
+            member.position.moved(offset.x, offset.y),
             2.0 * radius,
             2.0 * radius,
         )
@@ -449,7 +455,7 @@ fn fit_ring(
         axes,
         radius,
         members: Vec::new(),
-        controls: 0.0,
+        controls_width: 0.0,
     };
     let angles = match ids.len() {
         ..=SMALL_CLUSTER_MAX => angles().collect(),
@@ -457,7 +463,7 @@ fn fit_ring(
     };
     let place = |(id, angle): (&NodeId, f64)| MemberPlace {
         id: *id,
-        at: layout.on_ring(angle, 1.0),
+        position: layout.on_ring(angle, 1.0),
         angle,
         label,
     };

@@ -10,8 +10,7 @@ pub enum LabelPlace {
     /// Centred below the member, with the status note on a second line.
     Below,
     /// Centred below the member, with only the name.
-    #[doc(alias = "NameOnly")]
-    Name,
+    NameOnly,
     Left,
     Right,
     /// Hidden for lack of space. Only the number inside the circle identifies the member.
@@ -23,8 +22,7 @@ pub enum LabelPlace {
 pub struct MemberPlace {
     pub id: NodeId,
     /// The centre of the member's circle.
-    #[doc(alias = "position")]
-    pub at: Point,
+    pub position: Point,
     /// The member's angle on the ring, in radians clockwise from three o'clock.
     pub angle: f64,
     pub label: LabelPlace,
@@ -44,8 +42,7 @@ pub struct StageLayout {
     /// The members, in clockwise order around the ring.
     pub members: Vec<MemberPlace>,
     /// The width reserved for the controls in each upper corner of the stage.
-    #[doc(alias = "controls_width")]
-    pub controls: f64,
+    pub controls_width: f64,
 }
 
 impl StageLayout {

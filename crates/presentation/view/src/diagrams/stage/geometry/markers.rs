@@ -19,23 +19,21 @@ pub enum LabelSide {
 #[derive(Clone, Copy, PartialEq, Debug)]
 pub struct StageMarker {
     /// The marker's centre.
-    #[doc(alias = "position")]
-    pub at: Point,
+    pub position: Point,
     /// The width of the marker's label in pixels, or 0 if it has none.
-    #[doc(alias = "label_width")]
-    pub name: f64,
+    pub label_width: f64,
     /// The preferred side for the label.
     pub side: LabelSide,
 }
 
 impl StageMarker {
     fn label_rect(&self, side: LabelSide) -> Rect {
-        let offset = LABEL_OFFSET_PX + self.name / 2.0;
+        let offset = LABEL_OFFSET_PX + self.label_width / 2.0;
         let middle = match side {
-            LabelSide::Left => self.at.moved(-offset, 0.0),
-            LabelSide::Right => self.at.moved(offset, 0.0),
+            LabelSide::Left => self.position.moved(-offset, 0.0),
+            LabelSide::Right => self.position.moved(offset, 0.0),
         };
-        Rect::around(middle, self.name, MARKER_SIZE)
+        Rect::around(middle, self.label_width, MARKER_SIZE)
     }
 }
 
@@ -47,7 +45,7 @@ impl StageLayout {
         marks: &[StageMarker],
         mut taken: Vec<Rect>,
     ) -> Vec<Option<LabelSide>> {
-        let area = |mark: &StageMarker| Rect::around(mark.at, MARKER_SIZE, MARKER_SIZE);
+        let area = |mark: &StageMarker| Rect::around(mark.position, MARKER_SIZE, MARKER_SIZE);
         taken.extend(marks.iter().map(area));
         let side = |mark: &StageMarker| {
             let mut sides = [LabelSide::Left, LabelSide::Right];

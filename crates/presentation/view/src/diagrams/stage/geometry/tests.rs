@@ -10,7 +10,9 @@ fn ids(count: usize) -> Vec<NodeId> {
 pub(super) fn member_areas(layout: &StageLayout) -> Vec<Rect> {
     let size = 2.0 * layout.outer_radius();
     let members = layout.members.iter();
-    members.map(|it| Rect::around(it.at, size, size)).collect()
+    members
+        .map(|it| Rect::around(it.position, size, size))
+        .collect()
 }
 
 /// The stage sizes that the design targets, in pixels.
@@ -30,14 +32,14 @@ fn box_stays_on_the_stage_and_off_its_member() {
             for member in &layout.members {
                 let size = (210.0, 64.0);
                 let at = layout.place_box_avoiding(
-                    (member.at, layout.outer_radius()),
+                    (member.position, layout.outer_radius()),
                     size,
                     &member_areas(&layout),
                 );
                 let area = Rect::around(at, size.0, size.1);
                 let case = format!("{count} on {width}×{height}");
                 assert!(layout.stage_rect().contains_rect(&area), "{case}");
-                let centre = Rect::around(member.at, 12.0, 12.0);
+                let centre = Rect::around(member.position, 12.0, 12.0);
                 assert_eq!(area.overlap(&centre), 0.0, "{case}");
             }
         }
@@ -50,11 +52,11 @@ fn marker_labels_cover_neither_members_nor_each_other() {
         for count in [3, 5, 7, 9] {
             let layout = StageLayout::with_large_members(&ids(count), (width, height), &[]);
             // Put a marker halfway along each link from the first member, where a partition line would cross it.
-            let first = layout.members[0].at;
+            let first = layout.members[0].position;
             let others = layout.members[1..].iter();
             let mark = |member: &MemberPlace| StageMarker {
-                at: first.lerp(member.at, 0.5),
-                name: 60.0,
+                position: first.lerp(member.position, 0.5),
+                label_width: 60.0,
                 side: LabelSide::Left,
             };
             let marks: Vec<StageMarker> = others.map(mark).collect();
@@ -64,12 +66,13 @@ fn marker_labels_cover_neither_members_nor_each_other() {
                     LabelSide::Left => -LABEL_OFFSET_PX - 30.0,
                     LabelSide::Right => LABEL_OFFSET_PX + 30.0,
                 };
-                Some(Rect::around(mark.at.moved(off, 0.0), 60.0, 11.0))
+                Some(Rect::around(mark.position.moved(off, 0.0), 60.0, 11.0))
             });
             let names: Vec<Rect> = names.collect();
             let on = format!("{count} on {width}×{height}");
             for (i, name) in names.iter().enumerate() {
-                let circle = |m: &MemberPlace| Rect::around(m.at, layout.radius, layout.radius);
+                let circle =
+                    |m: &MemberPlace| Rect::around(m.position, layout.radius, layout.radius);
                 let others = names[i + 1..].iter().copied();
                 let taken = others.chain(layout.members.iter().map(circle));
                 let covered: f64 = taken.map(|area| area.overlap(name)).sum();
@@ -86,8 +89,8 @@ fn marker_labels_cover_neither_members_nor_each_other() {
 fn marker_label_flips_or_hides_without_space() {
     let layout = StageLayout::with_large_members(&ids(1), (800.0, 400.0), &[]);
     let mark = |x: f64, y: f64| StageMarker {
-        at: Point::new(x, y),
-        name: 60.0,
+        position: Point::new(x, y),
+        label_width: 60.0,
         side: LabelSide::Left,
     };
     // The first marker is only 50 pixels from the left edge. The second has the edge on its left, and the first
@@ -96,13 +99,13 @@ fn marker_label_flips_or_hides_without_space() {
     let sides = layout.marker_sides_avoiding(&marks, member_areas(&layout));
     assert_eq!(sides, [Some(LabelSide::Right), None, Some(LabelSide::Left)]);
     let nameless = StageMarker {
-        name: 0.0,
+        label_width: 0.0,
         ..marks[2]
     };
     let taken = [
         nameless,
         StageMarker {
-            at: Point::new(200.0, 300.0),
+            position: Point::new(200.0, 300.0),
             ..marks[0]
         },
     ];
@@ -115,7 +118,7 @@ fn marker_label_flips_or_hides_without_space() {
 #[test]
 fn the_first_member_is_on_top_and_the_others_follow_clockwise() {
     let layout = StageLayout::with_large_members(&ids(4), (800.0, 500.0), &[]);
-    let at: Vec<Point> = layout.members.iter().map(|m| m.at).collect();
+    let at: Vec<Point> = layout.members.iter().map(|m| m.position).collect();
     assert!(at[0].y < at[1].y && at[1].y < at[2].y);
     assert!(at[1].x > at[0].x && at[3].x < at[0].x);
 }
@@ -123,8 +126,8 @@ fn the_first_member_is_on_top_and_the_others_follow_clockwise() {
 #[test]
 fn single_member_is_centred() {
     let layout = StageLayout::with_large_members(&ids(1), (800.0, 400.0), &[]);
-    assert_eq!(layout.members[0].at.x, 400.0);
-    assert!((layout.members[0].at.y - 200.0).abs() < 30.0);
+    assert_eq!(layout.members[0].position.x, 400.0);
+    assert!((layout.members[0].position.y - 200.0).abs() < 30.0);
 }
 
 #[test]

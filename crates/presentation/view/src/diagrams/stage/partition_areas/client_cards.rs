@@ -113,7 +113,7 @@ impl PartitionLayout {
         let reach = layout.outer_radius() + WIRE_PX + size.0 / 2.0;
         Some((
             member
-                .at
+                .position
                 .moved(aside * reach, outwards.y * layout.radius / 2.0),
             side,
         ))

@@ -43,8 +43,11 @@ pub(super) fn side_outlines(
             .concat(),
         );
         if *side > 0 {
-            let behind = run.iter().map(|i| layout.members[*i].id).collect();
-            cuts.push(Cut { points, behind });
+            let isolated_members = run.iter().map(|i| layout.members[*i].id).collect();
+            cuts.push(Cut {
+                points,
+                isolated_members,
+            });
         }
     }
     (cuts, polygons)
@@ -160,7 +163,7 @@ impl<'a> PartitionLineRouter<'a> {
             let exit = gap.moved(direction.x * length, direction.y * length);
             // A border that crosses the ray from the centre through a member would put that member on the wrong side.
             let members = layout.members.iter();
-            let mut rays = members.map(|member| layout.centre.lerp(member.at, 50.0));
+            let mut rays = members.map(|member| layout.centre.lerp(member.position, 50.0));
             let cost = if rays.any(|far| crossing_fraction(gap, exit, layout.centre, far).is_some())
             {
                 f64::INFINITY

@@ -220,7 +220,7 @@ fn member_centroid(layout: &StageLayout, members: &[NodeId]) -> Point {
     let points = members.iter().filter_map(|id| layout.member(*id));
     let share = 1.0 / members.len() as f64;
     points.fold(Point::default(), |sum, member| {
-        sum.moved(member.at.x * share, member.at.y * share)
+        sum.moved(member.position.x * share, member.position.y * share)
     })
 }
 
@@ -230,7 +230,7 @@ pub(crate) fn link_segments(
     members: &[NodeId],
     cards: &[ClientRectAndEndpoint],
 ) -> Vec<(Point, Point)> {
-    let position = |id: &NodeId| Some(layout.member(*id)?.at);
+    let position = |id: &NodeId| Some(layout.member(*id)?.position);
     let points: Vec<Point> = members.iter().filter_map(position).collect();
     // Ignore the links of a large side, since they would cover its whole region.
     let pairs = points.iter().enumerate().filter(|_| members.len() <= 9);

@@ -138,7 +138,7 @@ fn client_link_segments(
     cards: &[ClientRectAndEndpoint],
 ) -> Vec<(Point, Point)> {
     let wire = |(card, member): &ClientRectAndEndpoint| {
-        Some((client_link_start(card), layout.member(*member)?.at))
+        Some((client_link_start(card), layout.member(*member)?.position))
     };
     cards.iter().filter_map(wire).collect()
 }

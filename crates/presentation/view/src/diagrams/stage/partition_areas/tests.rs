@@ -131,7 +131,7 @@ fn every_member_lies_in_the_region_of_its_own_side_only() {
             );
             for (side, region) in sides.iter().zip(&regions) {
                 for member in &layout.members {
-                    let is_inside = contains_point(region, member.at);
+                    let is_inside = contains_point(region, member.position);
                     let is_on_side = side.contains(&member.id);
                     assert_eq!(is_inside, is_on_side, "{member:?} {sides:?} {region:?}");
                 }

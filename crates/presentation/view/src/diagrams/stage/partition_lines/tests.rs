@@ -77,7 +77,7 @@ fn stroke_that_ends_inside_the_ring_is_extended() {
 #[test]
 fn closed_stroke_isolates_the_enclosed_members() {
     let layout = layout(5);
-    let at = layout.member(NodeId(3)).unwrap().at;
+    let at = layout.member(NodeId(3)).unwrap().position;
     let stroke: Vec<Point> = (0..=20)
         .map(|i| {
             let angle = TAU * f64::from(i) / 20.0;

@@ -194,8 +194,8 @@ impl Stage {
         for from in senders.iter().filter_map(|id| layout.member(*id)) {
             for to in layout.members.iter().filter(|it| it.id != from.id) {
                 let path = message_path(
-                    (from.at, layout.outer_radius()),
-                    (to.at, layout.outer_radius()),
+                    (from.position, layout.outer_radius()),
+                    (to.position, layout.outer_radius()),
                     label,
                 );
                 let at = path.0.lerp(path.1, fraction);
@@ -250,7 +250,7 @@ impl Stage {
         }
         for member in &self.layout.members {
             if sides.iter().any(|side| {
-                contains_point(&side.polygons, member.at) != side.members.contains(&member.id)
+                contains_point(&side.polygons, member.position) != side.members.contains(&member.id)
             }) {
                 return Some(format!("member {} is on another side", member.id));
             }

@@ -64,8 +64,7 @@ pub struct CheckRow {
     pub property: Property,
     pub name: String,
     /// A description of what the property requires.
-    #[doc(alias = "description")]
-    pub demand: &'static str,
+    pub description: &'static str,
     pub checked: u64,
     /// The number of failed checks.
     pub violated: u64,
@@ -91,15 +90,13 @@ pub struct EvidenceView {
 #[derive(Clone, PartialEq, Debug)]
 pub struct DisabledRule {
     /// A one-sentence statement of the rule.
-    #[doc(alias = "description")]
-    pub sentence: &'static str,
+    pub description: &'static str,
     /// The source of the rule, such as a section of the Raft paper.
     pub section: &'static str,
     /// The name of the safety property that the rule protects.
     pub property: String,
     /// A description of what can go wrong with the rule switched off.
-    #[doc(alias = "consequence")]
-    pub without: &'static str,
+    pub consequence: &'static str,
 }
 
 /// A violated safety property, and the timeline position of its first violation.
@@ -166,7 +163,7 @@ pub fn checks_view(session: &Session) -> ChecksView {
         view.rows.push(CheckRow {
             property,
             name: rules::property_name(property),
-            demand: rules::property_description(property),
+            description: rules::property_description(property),
             checked: count.checked,
             violated: count.violated,
             verdict,
@@ -181,10 +178,10 @@ pub fn checks_view(session: &Session) -> ChecksView {
     let off = session.options().raft.rules.switched_off();
     view.rules = off
         .map(|rule| DisabledRule {
-            sentence: rules::description(rule),
+            description: rules::description(rule),
             section: rules::rule_citation(rule),
             property: rules::protected_property(rule).to_owned(),
-            without: rules::consequence_if_off(rule),
+            consequence: rules::consequence_if_off(rule),
         })
         .collect();
     view
@@ -273,7 +270,7 @@ fn format_operation(operation: &Operation) -> String {
         OutcomeView::Pending => "…".to_owned(),
         OutcomeView::Done(lines) if lines.is_empty() => tr!("write.no-key").to_owned(),
         OutcomeView::Done(lines) => lines.join(" "),
-        OutcomeView::Failed(text) | OutcomeView::Unknown(text) => text,
+        OutcomeView::Failed(text) | OutcomeView::Indeterminate(text) => text,
     };
     let line = format!("{} → {response}", view.command);
     format!("{}: {}", client_name(operation.client), clipped(&line, 100))

@@ -25,8 +25,7 @@ pub struct FormattedValue {
     pub kind: ValueFormat,
     pub text: String,
     /// The number of bytes truncated from the end.
-    #[doc(alias = "truncated_bytes")]
-    pub left_out: usize,
+    pub truncated_bytes: usize,
 }
 
 /// Converts bytes to one line of text, with escapes such as `\n` and `\xff` for unprintable or invalid bytes.
@@ -70,7 +69,7 @@ pub fn format_value(value: &[u8]) -> FormattedValue {
         return FormattedValue {
             kind: ValueFormat::Json,
             text: text[..end].to_owned(),
-            left_out: text.len() - end,
+            truncated_bytes: text.len() - end,
         };
     }
     let shown = &value[..value.len().min(MAX_VALUE_BYTES_SHOWN)];
@@ -90,7 +89,7 @@ pub fn format_value(value: &[u8]) -> FormattedValue {
     FormattedValue {
         kind,
         text,
-        left_out: value.len() - shown.len(),
+        truncated_bytes: value.len() - shown.len(),
     }
 }
 
@@ -202,7 +201,10 @@ mod tests {
     #[test]
     fn long_values_are_truncated_with_omitted_byte_count() {
         let long = format_value(&vec![b'x'; MAX_VALUE_BYTES_SHOWN + 5]);
-        assert_eq!((long.text.len(), long.left_out), (MAX_VALUE_BYTES_SHOWN, 5));
+        assert_eq!(
+            (long.text.len(), long.truncated_bytes),
+            (MAX_VALUE_BYTES_SHOWN, 5)
+        );
         assert_eq!(clipped("äöü", 2), "äö…");
         assert_eq!(clipped("äö", 2), "äö");
     }

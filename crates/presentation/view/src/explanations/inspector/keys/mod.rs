@@ -90,19 +90,16 @@ pub struct KeyRow {
     /// The key, escaped for display.
     pub name: String,
     /// The key's state on the inspected member.
-    #[doc(alias = "local_state")]
-    pub here: KeyState,
+    pub local_state: KeyState,
     /// The other members on which the key's state differs.
-    #[doc(alias = "differing_replicas")]
-    pub elsewhere: Vec<DifferingReplica>,
+    pub differing_replicas: Vec<DifferingReplica>,
 }
 
 /// The state of a key in one member's store.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub enum KeyState {
     /// The key exists. `value` is a one-line preview of its value.
-    #[doc(alias = "Present")]
-    There {
+    Present {
         value: String,
         /// The revision that created the key.
         created: u64,
@@ -137,8 +134,7 @@ pub struct DifferingReplica {
     /// The member's Raft term. The UI colours members by term.
     pub term: Term,
     pub lag: DifferenceCause,
-    #[doc(alias = "state")]
-    pub there: KeyState,
+    pub state: KeyState,
 }
 
 /// The details of the key that is selected in the key browser.
@@ -147,8 +143,7 @@ pub struct KeyDetails {
     /// The key's row, even if the current filter excludes the key from the list.
     pub row: KeyRow,
     /// The key's index in the key list, or `None` if it is not listed.
-    #[doc(alias = "index")]
-    pub place: Option<usize>,
+    pub index: Option<usize>,
     /// The formatted value, or `None` if the key does not currently exist.
     pub value: Option<FormattedValue>,
     /// The key's uncompacted revisions, latest first.
@@ -287,14 +282,14 @@ fn key_row(world: &World, local: &Store, key: &Bytes) -> KeyRow {
             member,
             term: term_of(world, member),
             lag: difference_cause((local, ours), (store, theirs)),
-            there: key_state(theirs),
+            state: key_state(theirs),
         })
     });
     KeyRow {
         key: key.clone(),
         name: clipped(&escape_bytes(key), PREVIEW_CHARS),
-        here: key_state(ours),
-        elsewhere: elsewhere.collect(),
+        local_state: key_state(ours),
+        differing_replicas: elsewhere.collect(),
     }
 }
 
@@ -325,7 +320,7 @@ fn key_state(version: Option<&KeyValue>) -> KeyState {
     match version {
         None => KeyState::Absent,
         Some(kv) if kv.version == 0 => KeyState::Deleted(kv.mod_revision.0),
-        Some(kv) => KeyState::There {
+        Some(kv) => KeyState::Present {
             value: value_preview(&kv.value),
             created: kv.create_revision.0,
             modified: kv.mod_revision.0,
@@ -349,7 +344,7 @@ fn key_details(world: &World, local: &Store, key: &Bytes, listed: &[Bytes]) -> K
     row.name = escape_bytes(key);
     KeyDetails {
         row,
-        place: listed.binary_search(key).ok(),
+        index: listed.binary_search(key).ok(),
         value: local.get(key).map(|kv| format_value(&kv.value)),
         history: latest
             .map(|kv| KeyRevision {

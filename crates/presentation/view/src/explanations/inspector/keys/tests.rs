@@ -38,17 +38,21 @@ fn key_shows_value_revisions_and_history() {
     let view = build_view(&session, &key_query(leader), "a");
     assert_eq!(key_names(&view), ["a", "b"]);
     assert_eq!((view.revision, view.compacted), (4, -1));
-    let expected = KeyState::There {
+    let expected = KeyState::Present {
         value: "{\"n\":2}".to_owned(),
         created: 2,
         modified: 4,
         version: 2,
         lease: None,
     };
-    assert_eq!(view.rows[0].here, expected);
-    assert!(view.rows.iter().all(|row| row.elsewhere.is_empty()));
+    assert_eq!(view.rows[0].local_state, expected);
+    assert!(
+        view.rows
+            .iter()
+            .all(|row| row.differing_replicas.is_empty())
+    );
     let open = view.open.unwrap();
-    assert_eq!((open.place, open.compacted, open.older), (Some(0), 0, 0));
+    assert_eq!((open.index, open.compacted, open.older), (Some(0), 0, 0));
     assert_eq!(open.value.unwrap().text, "{\n  \"n\": 2\n}");
     let history = open.history.iter();
     let history: Vec<(u64, u64)> = history.map(|r| (r.revision, r.version)).collect();
@@ -76,7 +80,7 @@ fn key_history_shows_compaction_and_deletion() {
     assert!(build_view(&session, &query, "a").rows.is_empty());
     query.filter = Filter::Deleted;
     let after = build_view(&session, &query, "a");
-    assert_eq!(after.rows[0].here, KeyState::Deleted(5));
+    assert_eq!(after.rows[0].local_state, KeyState::Deleted(5));
     let open = after.open.unwrap();
     assert_eq!((open.history[0].version, open.value), (0, None));
 }
@@ -91,7 +95,11 @@ fn lagging_member_is_flagged_from_both_sides() {
     send(&mut session, leader, Request::put("a", "new"));
     send(&mut session, leader, Request::put("c", "fresh"));
     let on_leader = build_view(&session, &key_query(leader), "a");
-    let lag = |row: &KeyRow| row.elsewhere.first().map(|other| (other.member, other.lag));
+    let lag = |row: &KeyRow| {
+        row.differing_replicas
+            .first()
+            .map(|other| (other.member, other.lag))
+    };
     let rows = on_leader.rows.iter();
     let lags: Vec<_> = rows.map(|row| (&row.name[..], lag(row))).collect();
     let behind = Some((lagging, DifferenceCause::Behind));
@@ -102,8 +110,8 @@ fn lagging_member_is_flagged_from_both_sides() {
 
     let on_lagging = build_view(&session, &key_query(lagging), "c");
     assert_eq!(key_names(&on_lagging), ["a", "b", "c"]);
-    assert_eq!(on_lagging.rows[2].here, KeyState::Absent);
-    let replicas = &on_lagging.rows[2].elsewhere;
+    assert_eq!(on_lagging.rows[2].local_state, KeyState::Absent);
+    let replicas = &on_lagging.rows[2].differing_replicas;
     assert!(
         replicas
             .iter()

@@ -105,11 +105,11 @@ impl<'a> BarPainter<'a> {
         let right = plot.clamped_x(ended).max(min_right).min(max_right);
         let unknown = is_indeterminate(operation);
         let effect = self.applied_at(operation);
-        let selected = self.options.chosen == Some(operation.id);
+        let selected = self.options.selected == Some(operation.id);
         let open = unknown || returned.is_none();
         let style = match returned {
-            _ if open => ShapeStyle::Open,
-            Some((_, Outcome::Failed(_))) => ShapeStyle::Refused,
+            _ if open => ShapeStyle::Indeterminate,
+            Some((_, Outcome::Failed(_))) => ShapeStyle::Failed,
             _ if operation.call.is_write() => ShapeStyle::Write,
             _ => ShapeStyle::Operation,
         };
@@ -154,7 +154,7 @@ impl<'a> BarPainter<'a> {
             diagram.add_shape(ShapeStyle::Label, text, None).selected = selected;
         }
         let target = HitTarget {
-            thing: Selectable::Operation(operation.id),
+            target: Selectable::Operation(operation.id),
             from: Point::new(left, y + BAR_HEIGHT / 2.0),
             to: Point::new(right, y + BAR_HEIGHT / 2.0),
             description: self.describe_operation(operation, effect, conflicts, order),
@@ -279,7 +279,7 @@ fn response_text(operation: &Operation) -> String {
         OutcomeView::Pending => String::new(),
         OutcomeView::Done(lines) if lines.is_empty() => tr!("clients.nothing").to_owned(),
         OutcomeView::Done(lines) => clipped(&lines.join(" "), 80),
-        OutcomeView::Failed(text) | OutcomeView::Unknown(text) => text,
+        OutcomeView::Failed(text) | OutcomeView::Indeterminate(text) => text,
     }
 }
 
@@ -295,16 +295,13 @@ pub struct OperationDetails {
     pub called: SimTime,
     pub returned: Option<SimTime>,
     /// The text of the response or error; empty while the operation is pending.
-    #[doc(alias = "response")]
-    pub answer: String,
+    pub response: String,
     /// Whether the operation is an indeterminate write: it failed, but may still have taken effect.
     pub unknown: bool,
     /// The time at which the first member applied the write, if known.
-    #[doc(alias = "applied_at")]
-    pub effect: Option<SimTime>,
+    pub applied_at: Option<SimTime>,
     /// The timeline position of the safety violation that involves this operation, if any.
-    #[doc(alias = "violation")]
-    pub against: Option<Position>,
+    pub violation: Option<Position>,
 }
 
 pub fn operation_details(session: &Session, id: OperationId) -> Option<OperationDetails> {
@@ -322,9 +319,9 @@ pub fn operation_details(session: &Session, id: OperationId) -> Option<Operation
         member: Names::from_world(session.world()).member(operation.member),
         called: operation.called,
         returned: operation.returned.as_ref().map(|(at, _)| *at),
-        answer: response_text(operation),
+        response: response_text(operation),
         unknown: is_indeterminate(operation),
-        effect: effect.copied(),
-        against: conflict.map(|violation| evidence_position(&violation.later)),
+        applied_at: effect.copied(),
+        violation: conflict.map(|violation| evidence_position(&violation.later)),
     })
 }

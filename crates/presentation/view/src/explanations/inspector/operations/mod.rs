@@ -55,8 +55,7 @@ pub struct OperationChartOptions {
     /// The prefix that a key must have to be shown.
     pub prefix: String,
     /// The selected operation.
-    #[doc(alias = "selected")]
-    pub chosen: Option<OperationId>,
+    pub selected: Option<OperationId>,
 }
 
 pub fn draw_chart(session: &Session, options: &OperationChartOptions) -> Diagram {
@@ -70,7 +69,7 @@ pub fn draw_chart(session: &Session, options: &OperationChartOptions) -> Diagram
     let mut y = top + 16.0;
     for (id, term) in shown_members(session, &plot) {
         chart.lanes.push(LaneView {
-            of: Some(Address::Member(id)),
+            address: Some(Address::Member(id)),
             name: names.member(id),
             y: y + MEMBER_ROW_PX / 2.0,
             term,
@@ -80,7 +79,7 @@ pub fn draw_chart(session: &Session, options: &OperationChartOptions) -> Diagram
     }
     draw_action_markers(&mut chart, session, &plot, top + 4.0, &names);
     y += KEY_LANE_GAP;
-    let mut lanes = build_lanes(session, options, &plot, &mut chart.left_out);
+    let mut lanes = build_lanes(session, options, &plot, &mut chart.omitted);
     for lane in &mut lanes {
         let height = lane.assign_rows(&plot) as f64 * ROW_HEIGHT;
         chart.lanes.push(LaneView {
@@ -168,7 +167,7 @@ fn draw_action_markers(chart: &mut Diagram, session: &Session, plot: &Plot, y: f
         let marker = Geometry::Text(point.moved(0.0, 4.0), "▾".to_owned());
         chart.add_shape(ShapeStyle::Mark, marker, None);
         let target = HitTarget {
-            thing: Selectable::Deed(event_timeline_position(event)),
+            target: Selectable::Action(event_timeline_position(event)),
             from: point,
             to: point,
             description: names.event_text(event).unwrap_or_default(),
@@ -179,7 +178,7 @@ fn draw_action_markers(chart: &mut Diagram, session: &Session, plot: &Plot, y: f
 
 /// Adds a clickable element to the chart, keeping the elements sorted by x. The list is short, so insertion is cheap.
 fn add_hit_target(chart: &mut Diagram, target: HitTarget) {
-    let targets = &mut chart.spots;
+    let targets = &mut chart.hit_targets;
     let index = targets.partition_point(|other| other.from.x <= target.from.x);
     targets.insert(index, target);
 }

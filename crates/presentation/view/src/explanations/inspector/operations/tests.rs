@@ -18,25 +18,30 @@ fn chart_options(session: &Session) -> OperationChartOptions {
         view,
         size: SIZE,
         prefix: String::new(),
-        chosen: None,
+        selected: None,
     }
 }
 
 fn lane_names(chart: &Diagram) -> Vec<&str> {
-    let lanes = chart.lanes.iter().filter(|lane| lane.of.is_none());
+    let lanes = chart.lanes.iter().filter(|lane| lane.address.is_none());
     lanes.map(|lane| &lane.name[..]).collect()
 }
 
 #[track_caller]
 fn assert_has_label(chart: &Diagram, pred: impl Fn(&str) -> bool) {
-    let mut labels = chart.shapes.iter().filter(|s| s.look == ShapeStyle::Label);
-    let found = labels.any(|label| matches!(&label.form, Geometry::Text(_, text) if pred(text)));
+    let mut labels = chart.shapes.iter().filter(|s| s.style == ShapeStyle::Label);
+    let found =
+        labels.any(|label| matches!(&label.geometry, Geometry::Text(_, text) if pred(text)));
     assert!(found, "{chart:?}");
 }
 
 fn hit_target(chart: &Diagram, id: u64) -> &HitTarget {
     let thing = Selectable::Operation(OperationId(id));
-    chart.spots.iter().find(|spot| spot.thing == thing).unwrap()
+    chart
+        .hit_targets
+        .iter()
+        .find(|spot| spot.target == thing)
+        .unwrap()
 }
 
 #[test]
@@ -60,7 +65,7 @@ fn keys_get_lanes_and_concurrent_operations_get_separate_rows() {
     assert!(text.contains("client A"), "{text}");
     assert!(text.contains("get b"), "{text}");
     assert_has_label(&chart, |label| label.contains("get → "));
-    let members = chart.lanes.iter().filter(|lane| lane.of.is_some());
+    let members = chart.lanes.iter().filter(|lane| lane.address.is_some());
     assert_eq!(members.count(), 3);
     assert!(chart.height > 0.0);
 }
@@ -114,12 +119,12 @@ fn pending_and_indeterminate_writes_have_open_ended_bars() {
     session.advance(100_000);
     let mut options = chart_options(&session);
     let pending = draw_chart(&session, &options);
-    assert_eq!(pending.count(ShapeStyle::Open), 1);
+    assert_eq!(pending.count(ShapeStyle::Indeterminate), 1);
     assert_eq!(pending.count(ShapeStyle::Effect), 0);
     assert_has_label(&pending, |label| label.ends_with('…'));
-    assert_eq!(pending.count(ShapeStyle::Cut), 1);
-    let mut targets = pending.spots.iter();
-    let action = targets.find(|target| matches!(target.thing, Selectable::Deed(_)));
+    assert_eq!(pending.count(ShapeStyle::Partition), 1);
+    let mut targets = pending.hit_targets.iter();
+    let action = targets.find(|target| matches!(target.target, Selectable::Action(_)));
     assert!(!action.unwrap().description.is_empty());
 
     session.advance(12_000_000);
@@ -127,14 +132,14 @@ fn pending_and_indeterminate_writes_have_open_ended_bars() {
         from: 900_000,
         span_us: 10_000_000,
     };
-    let open_shapes = draw_chart(&session, &options).count(ShapeStyle::Open);
+    let open_shapes = draw_chart(&session, &options).count(ShapeStyle::Indeterminate);
     assert_eq!(open_shapes, 2, "the bar and the client's timeout marker");
     // The bar is still drawn long after the client timed out.
     options.view.from = 11_000_000;
     options.view.span_us = 1_000_000;
-    assert!(draw_chart(&session, &options).count(ShapeStyle::Open) > 0);
+    assert!(draw_chart(&session, &options).count(ShapeStyle::Indeterminate) > 0);
     let page = operation_details(&session, OperationId(1)).unwrap();
-    assert!(page.unknown && page.effect.is_none() && page.returned.is_some());
+    assert!(page.unknown && page.applied_at.is_none() && page.returned.is_some());
 }
 
 #[test]
@@ -149,8 +154,8 @@ fn operations_after_playhead_stay_visible() {
     session.seek(quorum_sim::SimTime(1_050_000));
     let past = draw_chart(&session, &options);
     let operations = |chart: &Diagram| {
-        let is_operation = |target: &&HitTarget| matches!(target.thing, Selectable::Operation(_));
-        chart.spots.iter().filter(is_operation).count()
+        let is_operation = |target: &&HitTarget| matches!(target.target, Selectable::Operation(_));
+        chart.hit_targets.iter().filter(is_operation).count()
     };
     assert_eq!((operations(&live), operations(&past)), (2, 2));
     let (live_read, past_read) = (hit_target(&live, 2), hit_target(&past, 2));
@@ -168,7 +173,7 @@ fn conflicting_operations_are_highlighted() {
     assert!(chart.count(ShapeStyle::Contradiction) >= 1);
     assert_has_label(&chart, |label| label.starts_with("! "));
     let page = operation_details(&session, OperationId(3)).unwrap();
-    assert!(page.against.is_some());
+    assert!(page.violation.is_some());
     options.prefix = "b".to_owned();
     assert!(lane_names(&draw_chart(&session, &options)).is_empty());
 }
@@ -182,7 +187,7 @@ fn wide_options() -> OperationChartOptions {
         view,
         size: (1_400.0, 300.0),
         prefix: String::new(),
-        chosen: None,
+        selected: None,
     }
 }
 
@@ -199,7 +204,7 @@ fn number_of_drawn_operations_is_capped() {
     let mut options = wide_options();
     options.view.span_us = 1_000_000;
     let chart = draw_chart(&session, &options);
-    assert_eq!(chart.left_out, 200);
+    assert_eq!(chart.omitted, 200);
     assert!(chart.shapes.len() < 2_000, "{}", chart.shapes.len());
 }
 

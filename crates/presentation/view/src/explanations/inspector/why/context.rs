@@ -239,7 +239,7 @@ impl Context<'_> {
     pub fn event_reason(&self, event: &TraceEvent) -> Option<Reason> {
         let described = self.names.describe_in_session(self.session, event)?;
         Some(Reason {
-            sentence: described.sentence,
+            sentence: described.spans,
             at: Some(event_timeline_position(event)),
             topic: None,
         })
@@ -254,7 +254,7 @@ impl Context<'_> {
     pub fn rule_view(&self, rule: Rule) -> Option<RuleView> {
         let off = !self.session.options().raft.rules.is_on(rule);
         Some(RuleView {
-            sentence: rules::description(rule),
+            description: rules::description(rule),
             property: rules::protected_property(rule),
             section: rules::rule_citation(rule),
             off: off.then(|| rules::consequence_if_off(rule)),

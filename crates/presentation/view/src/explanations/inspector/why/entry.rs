@@ -295,7 +295,7 @@ fn acks_until(
         .filter(|copy| voters.contains(&copy.member));
     let counted = copies.filter_map(|copy| {
         let known = if copy.member == leader {
-            copy.stored
+            copy.persisted
         } else {
             copy.acked
         };

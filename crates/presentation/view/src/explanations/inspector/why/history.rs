@@ -18,8 +18,7 @@ pub struct EntryHistory {
     /// The client request as a command line, or a label if the entry is internal to Raft.
     pub command: String,
     /// Whether the entry is the no-op that starts a leader's term.
-    #[doc(alias = "is_noop")]
-    pub is_empty: bool,
+    pub is_noop: bool,
     /// The client operation that the entry belongs to, if any.
     pub operation: Option<OperationId>,
     /// The leader that proposed the entry, and when it did so.
@@ -42,8 +41,7 @@ pub struct EntryCopy {
     /// The moment at which the member appended the entry to its log.
     pub received: Option<Position>,
     /// The moment at which the entry became durable on the member's disk.
-    #[doc(alias = "persisted")]
-    pub stored: Option<Position>,
+    pub persisted: Option<Position>,
     /// The moment at which a leader learned that the member had persisted the entry.
     pub acked: Option<Position>,
     /// The moment at which the member learned that the entry is committed.
@@ -56,8 +54,7 @@ pub struct EntryCopy {
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Default)]
 pub enum CopyState {
     /// Persisted on the member's disk.
-    #[doc(alias = "Persisted")]
-    Stored,
+    Persisted,
     /// Appended to the member's log, but not durable yet.
     Unsynced,
     /// Covered by the member's snapshot.
@@ -72,7 +69,7 @@ pub enum CopyState {
 impl CopyState {
     /// Returns whether the member has the entry, in its log or in its snapshot.
     pub fn is_present(self) -> bool {
-        matches!(self, Self::Stored | Self::Unsynced | Self::Snapshot)
+        matches!(self, Self::Persisted | Self::Unsynced | Self::Snapshot)
     }
 }
 
@@ -142,7 +139,7 @@ fn copy_state(ctx: &Context, member: &Member, index: Index, term: Term) -> CopyS
     };
     match log_entry(member, index) {
         Some(held) if held.term != term => CopyState::Other(held.term),
-        Some(_) if index <= persisted_index(member) => CopyState::Stored,
+        Some(_) if index <= persisted_index(member) => CopyState::Persisted,
         Some(_) => CopyState::Unsynced,
         None if index <= last_index(member) && !is_gone() => CopyState::Snapshot,
         None => CopyState::Missing,
@@ -157,7 +154,7 @@ impl EntryHistory {
             return;
         };
         self.command = ctx.names.entry_label(entry);
-        self.is_empty = entry.payload == Payload::Noop;
+        self.is_noop = entry.payload == Payload::Noop;
         if let Payload::Command(data) = &entry.payload
             && let Some(command) = cluster::Command::decode(data)
         {
@@ -222,7 +219,7 @@ impl<'a> TraceScanner<'a> {
                     member,
                     entries: Some((first, last)),
                 } if (*first..=*last).contains(&self.history.index) => {
-                    self.update_copy_if_present(*member, |copy| copy.stored = Some(at));
+                    self.update_copy_if_present(*member, |copy| copy.persisted = Some(at));
                 }
                 TraceEventKind::Applied {
                     member,
@@ -283,7 +280,7 @@ impl<'a> TraceScanner<'a> {
             Event::SnapshotRestored { index: last, .. } if *last >= index => {
                 self.update_copy_if_present(member, |copy| {
                     copy.received = Some(at);
-                    copy.stored = copy.stored.or(Some(at));
+                    copy.persisted = copy.persisted.or(Some(at));
                 });
                 self.other_entry_members.push(member);
             }

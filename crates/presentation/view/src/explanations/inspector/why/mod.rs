@@ -94,8 +94,7 @@ pub struct Reason {
 #[derive(Clone, PartialEq, Debug)]
 pub struct RuleView {
     /// A one-sentence statement of the rule.
-    #[doc(alias = "description")]
-    pub sentence: &'static str,
+    pub description: &'static str,
     /// The name of the safety property that the rule protects.
     pub property: &'static str,
     /// The source of the rule, such as a section of the Raft paper.
@@ -139,7 +138,7 @@ impl Explanation {
 impl RuleView {
     fn for_property(property: Property) -> Option<RuleView> {
         Some(RuleView {
-            sentence: rules::property_description(property),
+            description: rules::property_description(property),
             property: rules::translate_property_name(property.name()),
             section: rules::property_citation(property),
             off: None,

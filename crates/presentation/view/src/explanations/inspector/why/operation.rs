@@ -222,14 +222,18 @@ impl Explanation {
             let committed = history.committed.map(|(_, at)| at);
             let copies = history.copies.iter();
             let stored_until =
-                |at| copies.filter(move |copy| copy.stored.is_some() && copy.stored <= at);
+                |at| copies.filter(move |copy| copy.persisted.is_some() && copy.persisted <= at);
             // The last copy persisted before the commit completed the majority.
-            let last = stored_until(committed).max_by_key(|copy| copy.stored);
+            let last = stored_until(committed).max_by_key(|copy| copy.persisted);
             self.explain_slow_disk(ctx, history, last);
             self.add_text(committed, key!("why.operation.committed"), &args);
             let local = history.copy_on_member(operation.member);
             // A member applies an entry only after it has persisted the entry itself.
-            self.explain_slow_disk(ctx, history, local.filter(|copy| copy.stored > committed));
+            self.explain_slow_disk(
+                ctx,
+                history,
+                local.filter(|copy| copy.persisted > committed),
+            );
             let applied = local.and_then(|copy| copy.applied);
             let key = if applied.is_some() {
                 key!("why.operation.applied")
@@ -274,7 +278,7 @@ impl Explanation {
         history: &EntryHistory,
         copy: Option<&EntryCopy>,
     ) {
-        let times = copy.and_then(|copy| Some((copy.member, copy.received?, copy.stored?)));
+        let times = copy.and_then(|copy| Some((copy.member, copy.received?, copy.persisted?)));
         let (Some((_, proposed)), Some((member, received, stored))) = (history.proposed, times)
         else {
             return;

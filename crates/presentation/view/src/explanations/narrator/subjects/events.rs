@@ -124,7 +124,7 @@ fn event_text(session: &Session, event: &TraceEvent) -> Vec<TextSpan> {
         ))];
     }
     let description = names.describe_in_session(session, event);
-    description.map(|it| it.sentence).unwrap_or_default()
+    description.map(|it| it.spans).unwrap_or_default()
 }
 
 impl Facts<'_> {

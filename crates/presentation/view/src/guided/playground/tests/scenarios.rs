@@ -41,7 +41,7 @@ fn meter_fills_in_order_of_arrival_and_disappears_after_the_commit() {
         }
         let frame = crate::scenes::message_labels::ValueLabeller::new(KEY, false)
             .build_narrated_frame(&fixture.session, &narrate(&fixture.session));
-        for label in frame.flights.into_iter().map(|flight| flight.label) {
+        for label in frame.messages.into_iter().map(|flight| flight.label) {
             if !label.is_empty() && !labels.contains(&label) {
                 labels.push(label);
             }

@@ -58,7 +58,7 @@ fn sentence(fact: &Fact, session: &Session, names: &Names) -> Option<String> {
             format!("{note} {}", tr!("review.given-logs", term = term))
         }
         Fact::Event(event) => {
-            let text = names.plain_text(&names.describe_with_cause(session, event)?.sentence);
+            let text = names.plain_text(&names.describe_with_cause(session, event)?.spans);
             format!("{}.", text.trim_end_matches('.'))
         }
         Fact::Crashed(ids) => about(

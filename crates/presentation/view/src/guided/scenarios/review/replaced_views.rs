@@ -26,7 +26,7 @@ pub(super) fn replaced_views<'a>(
                 "review.fix-replaced-view",
                 "Remove one of the two lines, or write each below a caption of its own."
             );
-            let problem = ScriptProblem::new(script, one.line, &cause.wording(), &fix.wording());
+            let problem = ScriptProblem::new(script, one.line, &cause.localize(), &fix.localize());
             (step(one), problem)
         })
 }

@@ -381,7 +381,7 @@ mod tests {
         let names = Names::default();
         let described = names.describe(&event, &|_| quorum_raft::Term(1)).unwrap();
         assert!(described.major);
-        names.plain_text(&described.sentence)
+        names.plain_text(&described.spans)
     }
 
     const MEMBER_1: NodeId = NodeId(1);

@@ -27,8 +27,7 @@ pub const HEADLINE_VISIBLE_US: u64 = 12_000;
 /// A localized description of a trace event.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct EventDescription {
-    #[doc(alias = "spans")]
-    pub sentence: Vec<TextSpan>,
+    pub spans: Vec<TextSpan>,
     /// Whether the event is important enough for the status line, rather than a detail.
     pub major: bool,
 }
@@ -45,7 +44,7 @@ impl Names {
         let mut out = SpanBuilder::new(self, term_of);
         let major = out.push_event(&event.fact)?;
         Some(EventDescription {
-            sentence: out.spans,
+            spans: out.spans,
             major,
         })
     }
@@ -72,8 +71,8 @@ impl Names {
                 ("answer", Code(&error.to_string())),
             ];
             out.push_tr(key!("said.will-retry"), &args);
-            let (sentence, major) = (out.spans, true);
-            return Some(EventDescription { sentence, major });
+            let (spans, major) = (out.spans, true);
+            return Some(EventDescription { spans, major });
         }
         self.describe_with_cause(session, event)
     }
@@ -106,7 +105,7 @@ impl Names {
             _ => return self.describe(event, &term_of),
         }
         Some(EventDescription {
-            sentence: out.spans,
+            spans: out.spans,
             major: true,
         })
     }
@@ -183,8 +182,8 @@ impl<'a> SpanBuilder<'a> {
     pub(crate) fn push_tr(&mut self, key: Key, args: &[(&str, Arg)]) {
         for part in template_parts(key) {
             match part {
-                TemplatePart::Words(text) => self.push_text(text),
-                TemplatePart::Place(name) => {
+                TemplatePart::Literal(text) => self.push_text(text),
+                TemplatePart::Placeholder(name) => {
                     if let Some((_, arg)) = args.iter().find(|(other, _)| *other == name) {
                         self.push_arg(arg);
                     }
