@@ -52,7 +52,7 @@ pageTest('a longer election timeout is compared with the run, and the other run 
   const before = await clock(page);
   await compare(page, '3000');
   await page.locator('[data-metric=Downtime]').waitFor();
-  const [here, there] = (await row(page, 'Leaderless')).map(ms);
+  const [here, there] = (await row(page, 'Downtime')).map(ms);
   assert.ok(there > here, `${here} ms and ${there} ms`);
   assert.match(await page.getByTestId('what-if-sentence').textContent(), /Write downtime: .* instead of /);
   assert.equal(await clock(page), before, 'the run is where it was');
@@ -62,7 +62,7 @@ pageTest('a longer election timeout is compared with the run, and the other run 
   await accessible(page);
   await page.getByRole('button', { name: 'Back to your run' }).click();
   await page.getByRole('button', { name: 'Watch the other run' }).waitFor();
-  assert.deepEqual((await row(page, 'Leaderless')).map(ms), [here, there]);
+  assert.deepEqual((await row(page, 'Downtime')).map(ms), [here, there]);
 });
 
 pageTest('many seeds are tried while the page goes on, and can be stopped', {}, async (page) => {
@@ -131,12 +131,12 @@ pageTest('a broken promise comes first, and leads to its moment', {}, async (pag
 pageTest('a link holds the comparison', {}, async (page) => {
   await crashed(page);
   await compare(page, '3000');
-  const figures = row(page, 'Leaderless');
+  const figures = row(page, 'Downtime');
   await page.getByRole('button', { name: 'Link to this comparison' }).click();
   const link = await pasted(page);
   await page.goto(link);
   await page.locator('[data-metric=Downtime]').waitFor();
-  assert.deepEqual(await row(page, 'Leaderless'), await figures);
+  assert.deepEqual(await row(page, 'Downtime'), await figures);
   assert.match(await page.getByTestId('what-if').textContent(), /3000 instead of 1000/);
 });
 

@@ -239,7 +239,7 @@ fn complete_examples_in_the_manual_pass_checks() {
     assert_eq!(complete.len(), 3, "a lesson, a decision and a question");
     for text in complete {
         let lesson = Lesson::parse(text).unwrap_or_else(|e| panic!("{}", e.render("manual")));
-        assert_eq!(lessons::check_with_source(&lesson, text), []);
+        assert_eq!(lessons::check(&lesson), []);
     }
 }
 

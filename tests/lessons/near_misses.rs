@@ -39,7 +39,6 @@ fn play_attempt(name: &str, attempt: &str) -> String {
     let lesson = Lesson::parse(&text).unwrap();
     let (mut session, played) = play(&lesson).unwrap();
     let mut guide = Guide::new(lesson.clone(), played, &mut session);
-    guide.load_extras(&text, &mut session);
     let step = guide.step().clone();
 
     // Parse the lesson again with the attempt in place of its reference solution.

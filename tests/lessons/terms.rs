@@ -12,8 +12,11 @@ use std::path::Path;
 fn term_introductions(language: Language) -> Vec<(&'static str, usize, usize)> {
     set_language(language);
     let course = course_sources(language);
-    let sources: Vec<&str> = course.iter().map(|(_, source)| &source[..]).collect();
-    let found = introductions(&sources).into_iter();
+    let lessons: Vec<Lesson> = course
+        .iter()
+        .map(|it| Lesson::parse(&it.1).unwrap())
+        .collect();
+    let found = introductions(&lessons.iter().collect::<Vec<_>>()).into_iter();
     let mut found: Vec<_> = found
         .map(|intro| (intro.term.key, intro.lesson, intro.step))
         .collect();
@@ -47,7 +50,7 @@ fn every_lesson_has_the_same_key_terms_in_every_language() {
     let keys = |language| {
         set_language(language);
         let lesson_keys = |(name, source): (String, String)| {
-            let mut keys: Vec<&str> = introduced_terms(&source)
+            let mut keys: Vec<&str> = introduced_terms(&Lesson::parse(&source).unwrap())
                 .iter()
                 .map(|term| term.key)
                 .collect();
@@ -181,7 +184,7 @@ fn syllabus_matches_the_lessons() {
         let mut minutes = 0;
         for (row, (name, source)) in rows.iter().zip(&part.lessons) {
             let lesson = Lesson::parse(source).unwrap();
-            let terms: Vec<&str> = introduced_terms(source)
+            let terms: Vec<&str> = introduced_terms(&lesson)
                 .iter()
                 .map(|term| term.name)
                 .collect();

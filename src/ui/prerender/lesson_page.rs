@@ -7,7 +7,7 @@ use super::static_page::{PageDraft, StaticPage};
 use super::urls::{app_url, page_url_suffix};
 use crate::ui::tools::lesson::view_key_terms;
 use quorum_lesson_view::introduced_terms;
-use quorum_lessons::{Block, Lesson, Question, Step, step_epilogues, step_takeaways};
+use quorum_lessons::{Block, Lesson, Question, Step};
 use quorum_words::{language, tr};
 use yew::prelude::*;
 
@@ -42,16 +42,13 @@ fn opening_paragraph(lesson: &Lesson) -> Option<String> {
 
 fn view_main(document: &LessonDocument, group: String, next: Option<&LessonDocument>) -> Html {
     let lesson = document.lesson();
-    let source = &document.current_translation().source;
-    let endings = step_epilogues(source)
-        .into_iter()
-        .zip(step_takeaways(source));
-    let conclusions = endings.map(|(epilogue, moral)| {
-        let moral = moral.map(|moral| {
+    let conclusions = lesson.steps.iter().map(|step| {
+ let epilogue = &step.epilogue;
+        let moral = step.moral().map(|moral| {
             html! { <p>{view_spans(&moral.rule)}{" "}{view_spans(&moral.safety_property)}</p> }
         });
         (moral.is_some() || !epilogue.blocks.is_empty())
-            .then(|| html! { <>{view_blocks(&epilogue)}{moral}</> })
+            .then(|| html! { <>{view_blocks(epilogue)}{moral}</> })
     });
     html! {
         <main class="page long" lang={document.fallback_lang_tag()}>
@@ -67,7 +64,7 @@ fn view_main(document: &LessonDocument, group: String, next: Option<&LessonDocum
             <article class="all">
                 {for lesson.steps.iter().zip(conclusions).map(|(step, conclusion)| view_step(step, conclusion))}
                 <section><details><summary>{tr!("lesson.known")}</summary><p>{view_backticked(&lesson.objective)}</p></details></section>
-                {view_key_terms(&introduced_terms(source), None)}
+                {view_key_terms(&introduced_terms(lesson), None)}
                 if let Some(next) = next {
                     <p class="next">
                         {tr!("lesson-page.next")}{" "}

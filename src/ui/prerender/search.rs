@@ -1,7 +1,7 @@
 //! The texts that the site search covers, as plain data. `scripts/site/search.mjs` turns them into an index.
 
 use super::content::{FaqQuestion, LessonDocument, SiteContent};
-use quorum_lessons::{Block, Step, StyledSpan, Text, step_epilogues};
+use quorum_lessons::{Block, Step, StyledSpan, Text};
 use quorum_script::BlockView;
 use quorum_view::playground::experiments::EXPERIMENTS;
 use quorum_view::scenarios::listed_groups;
@@ -116,8 +116,6 @@ fn faq_page(question: &FaqQuestion) -> SearchPage {
 
 fn lesson_page(kind: &'static str, document: &LessonDocument) -> SearchPage {
     let lesson = document.lesson();
-    let epilogues = step_epilogues(&document.current_translation().source);
-    let steps = lesson.steps.iter().zip(&epilogues);
     SearchPage {
         kind,
         name: document.name.clone(),
@@ -125,11 +123,11 @@ fn lesson_page(kind: &'static str, document: &LessonDocument) -> SearchPage {
         summary: lesson.objective.replace('`', ""),
         keywords: Vec::new(),
         minutes: Some(lesson.minutes),
-        sections: steps.map(|(step, end)| step_section(step, end)).collect(),
+        sections: lesson.steps.iter().map(step_section).collect(),
     }
 }
 
-fn step_section(step: &Step, epilogue: &Text) -> SearchSection {
+fn step_section(step: &Step) -> SearchSection {
     let choices = step.question.iter().flat_map(|quiz| &quiz.choices);
     let right = choices.clone().find(|choice| choice.is_correct);
     SearchSection {
@@ -137,7 +135,7 @@ fn step_section(step: &Step, epilogue: &Text) -> SearchSection {
         text: plain_text(&step.text),
         choices: choices.count(),
         feedback: right.map(|it| plain_text(&it.feedback)).unwrap_or_default(),
-        epilogue: plain_text(epilogue),
+        epilogue: plain_text(&step.epilogue),
     }
 }
 

@@ -25,7 +25,7 @@ fn posted_logs_match_golden_summaries() {
         actual += &format!("{}\n", name.trim_end_matches(".log"));
         let answer = sentences::summarize(&incident);
         actual += &format!("  {}\n  {}\n", answer.coverage, answer.availability);
-        for sentences::FindingGroup { text: text, .. } in sentences::group_findings(&incident) {
+        for sentences::FindingGroup { text, .. } in sentences::group_findings(&incident) {
             actual += &format!("  {}\n", text.full_text());
             if !text.advice.is_empty() {
                 actual += &format!("    {}\n", text.advice);

@@ -3,7 +3,7 @@
 //! first, so a part may rely only on the first part and on its own earlier lessons.
 
 use quorum_lesson_view::premature_terms;
-use quorum_lessons::Lint;
+use quorum_lessons::{Lesson, Lint};
 use quorum_words::{Language, set_language};
 use serde::Deserialize;
 use std::fs;
@@ -20,7 +20,7 @@ struct LessonFile {
     part: usize,
     name: String,
     path: PathBuf,
-    source: String,
+    lesson: Lesson,
 }
 
 /// Returns a warning for each glossary term that the lessons in `folder` use before introducing it, in any language.
@@ -45,7 +45,7 @@ pub(super) fn check_glossary_order(folder: &Path) -> Result<Vec<String>, String>
             Some(LessonFile {
                 part,
                 name: name.clone(),
-                source: fs::read_to_string(&path).ok()?,
+                lesson: Lesson::parse(&fs::read_to_string(&path).ok()?).ok()?,
                 path,
             })
         };
@@ -63,7 +63,7 @@ fn check_part(files: &[LessonFile], part: usize) -> Vec<String> {
     // The other parts come last, so that a warning can name the lesson that introduces the term.
     let mut files: Vec<&LessonFile> = files.iter().collect();
     files.sort_by_key(|file| file.part != 0 && file.part != part);
-    let course = files.iter().map(|file| (&file.name[..], &file.source[..]));
+    let course = files.iter().map(|file| (&file.name[..], &file.lesson));
     let lints = premature_terms(&course.collect::<Vec<_>>()).into_iter();
     let rule = if part > 1 {
         ". A part of the course may rely only on the first part and on its own earlier lessons"

@@ -114,7 +114,7 @@ fn check_translations(
     err: &mut impl Write,
 ) -> io::Result<u8> {
     let mut worst = EXIT_OK;
-    let mut first: Option<(Lesson, String)> = None;
+    let mut first: Option<Lesson> = None;
     for path in files {
         let name = display_name(path);
         let text = read_text(path, input, MAX_LESSON_BYTES);
@@ -132,12 +132,13 @@ fn check_translations(
             }
         };
         let (mut lints, older_edition) = match in_older_edition(&lesson, &text) {
-            None => (lessons::check_with_source(&lesson, &text), None),
+            None => (lessons::check(&lesson), None),
             Some(older) if options.strict => (lessons::lint_edition_fallback(&older, &text), None),
             Some(older) => {
                 lesson = older;
                 let edition = lesson.script.start.options.edition;
-                (lessons::check_with_source(&lesson, &text), Some(edition))
+                let fallback = lessons::lint_edition_fallback(&lesson, &text);
+                ([fallback, lessons::check(&lesson)].concat(), Some(edition))
             }
         };
         for statement in &lesson.script.statements {
@@ -146,22 +147,17 @@ fn check_translations(
             }
         }
         lints.extend(check_lesson_links(&lesson, path));
-        lints.extend(check_step_links(&text, path));
+        lints.extend(check_step_links(&lesson, path));
         match &first {
             // These checks don't depend on the language, so only the first file needs them.
             None => {
-                lints.extend(check_shorter_solutions(&lesson, &text, options.search));
+                lints.extend(check_shorter_solutions(&lesson, options.search));
                 lints.extend(faq_lint::lint_page(&lesson, path, options.story));
-                for Lint { line, message } in lessons::find_flaky_puzzles(&lesson, &text) {
+                for Lint { line, message } in lessons::find_flaky_puzzles(&lesson) {
                     writeln!(err, "{name}:{line}: note: {message}")?;
                 }
             }
-            Some((first, first_text)) => {
-                lints.extend(lessons::compare_translation(&lesson, first));
-                lints.extend(lessons::compare_translated_puzzles(&text, first_text));
-                lints.extend(lessons::compare_translated_prompts(&text, first_text));
-                lints.extend(lessons::compare_translated_decisions(&text, first_text));
-            }
+            Some(first) => lints.extend(lessons::compare_translation(&lesson, first)),
         }
         for Lint { line, message } in &lints {
             writeln!(err, "{name}:{line}: {message}")?;
@@ -180,7 +176,7 @@ fn check_translations(
             };
             writeln!(out, "{name}: {}, {steps}, {result}", lesson.title)?;
         }
-        first.get_or_insert((lesson, text));
+        first.get_or_insert(lesson);
     }
     Ok(worst)
 }
@@ -194,9 +190,9 @@ fn in_older_edition(lesson: &Lesson, text: &str) -> Option<Lesson> {
 
 /// Reports each puzzle in `lesson` that can be solved in fewer moves than the author's solution. `runs` is the number
 /// of random attempts per puzzle.
-fn check_shorter_solutions(lesson: &Lesson, text: &str, runs: usize) -> Vec<Lint> {
-    let puzzles = lessons::is_puzzle_by_step(text).into_iter().enumerate();
-    let puzzles = puzzles.filter(|(_, is_puzzle)| *is_puzzle && runs > 0);
+fn check_shorter_solutions(lesson: &Lesson, runs: usize) -> Vec<Lint> {
+    let puzzles = lesson.steps.iter().enumerate();
+    let puzzles = puzzles.filter(|(_, step)| step.puzzle.is_some() && runs > 0);
     let lint = |(step, _)| {
         let search = lessons::find_shorter_solution(lesson, step, runs).ok()?;
         let moves = search.moves?;
@@ -226,10 +222,10 @@ fn check_lesson_links(lesson: &Lesson, path: &Path) -> Vec<Lint> {
     broken.map(lint).collect()
 }
 
-/// Reports links to steps that the linked lesson doesn't have. `source` is the text of the lesson file at `path`.
-fn check_step_links(source: &str, path: &Path) -> Vec<Lint> {
+/// Reports links to steps that the linked lesson doesn't have. `path` is the file of `lesson`.
+fn check_step_links(lesson: &Lesson, path: &Path) -> Vec<Lint> {
     let mut lints = Vec::new();
-    for prose in lessons::extract_prose(source) {
+    for prose in lessons::extract_prose(lesson) {
         for span in prose.always_seen.iter().chain(&prose.skippable) {
             if let Some(Link::Lesson(target)) = &span.link
                 && let (name, Some(step)) = Link::split_lesson_target(target)

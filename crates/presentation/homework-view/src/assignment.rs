@@ -1,6 +1,6 @@
 //! Homework assignments: the tasks and written explanations that a lesson asks students to submit.
 
-use quorum_lessons::{Block, Homework, Lesson, StyledSpan, Text, explain_prompts};
+use quorum_lessons::{Block, Homework, Lesson, StyledSpan, Text};
 use quorum_words::tr;
 
 /// A lesson assigned as homework. Each lesson step that requires a submission is a column of the grade table.
@@ -23,14 +23,13 @@ pub struct Column {
 }
 
 impl Assignment {
-    /// Creates the assignment for `lesson`. `text` is the Markdown source that it was parsed from.
-    pub fn new(lesson: Lesson, text: &str) -> Assignment {
-        let steps = lesson.steps.iter().zip(explain_prompts(text)).enumerate();
-        let columns = steps.map(|(step, (content, question))| Column {
+    pub fn new(lesson: Lesson) -> Assignment {
+        let steps = lesson.steps.iter().enumerate();
+        let columns = steps.map(|(step, content)| Column {
             step,
             title: format!("{}. {}", step + 1, content.title),
             has_task: content.task.is_some(),
-            question,
+            question: content.explain_prompt.clone(),
         });
         let columns = columns.filter(|column| column.has_task || column.question.is_some());
         let columns = columns.collect();

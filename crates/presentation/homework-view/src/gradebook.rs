@@ -153,9 +153,9 @@ impl Gradebook {
 
     /// Parses a lesson, adds it to the assignments and returns its index.
     fn add_assignment(&mut self, text: &str) -> Result<usize, String> {
-        let (text, lesson) = pasted::parse_with_cleanup(text, Lesson::parse);
+        let (_, lesson) = pasted::parse_with_cleanup(text, Lesson::parse);
         let lesson = lesson.map_err(|errors| errors.render("lesson"))?;
-        self.assignments.push(Assignment::new(lesson, &text));
+        self.assignments.push(Assignment::new(lesson));
         Ok(self.assignments.len() - 1)
     }
 

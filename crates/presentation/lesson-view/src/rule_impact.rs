@@ -125,7 +125,6 @@ mod tests {
         let lesson = Lesson::parse(&text).unwrap();
         let (mut session, played) = play(&lesson).unwrap();
         let mut guide = Guide::new(lesson, played, &mut session);
-        guide.load_extras(&text, &mut session);
         guide.choose_answer(0, &mut session);
         session.advance(played_us);
         rule_impact(&guide, &session)

@@ -1,7 +1,7 @@
 //! Glossary terms in lessons. A lesson introduces a term by putting it in bold in text that every student reads, as
 //! opposed to hints or quiz feedback.
 
-use quorum_lessons::{Link, Lint, StepProse, StyledSpan, extract_prose};
+use quorum_lessons::{Lesson, Link, Lint, StepProse, StyledSpan, extract_prose};
 use quorum_words::glossary::{Term, find_mentions, lookup};
 
 /// The lesson step at which a course first introduces a glossary term.
@@ -14,17 +14,17 @@ pub struct TermIntroduction {
     pub step: usize,
 }
 
-/// Returns the glossary terms that a lesson's Markdown source introduces, in order of appearance.
-pub fn introduced_terms(source: &str) -> Vec<&'static Term> {
-    let introductions = introductions(&[source]).into_iter();
+/// Returns the glossary terms that a lesson introduces, in order of appearance.
+pub fn introduced_terms(lesson: &Lesson) -> Vec<&'static Term> {
+    let introductions = introductions(&[lesson]).into_iter();
     introductions.map(|intro| intro.term).collect()
 }
 
-/// Finds the first introduction of each glossary term in a course, given the Markdown sources of its lessons in order.
-pub fn introductions(course: &[&str]) -> Vec<TermIntroduction> {
+/// Finds the first introduction of each glossary term in a course, given its lessons in order.
+pub fn introductions(course: &[&Lesson]) -> Vec<TermIntroduction> {
     let mut found: Vec<TermIntroduction> = Vec::new();
-    for (lesson, source) in course.iter().enumerate() {
-        for (step, prose) in extract_prose(source).iter().enumerate() {
+    for (lesson, parsed) in course.iter().enumerate() {
+        for (step, prose) in extract_prose(parsed).iter().enumerate() {
             let bold = prose.always_seen.iter().filter(|span| span.strong);
             for term in bold.filter_map(|span| lookup(&span.text)) {
                 if found.iter().all(|intro| intro.term.key != term.key) {
@@ -37,13 +37,13 @@ pub fn introductions(course: &[&str]) -> Vec<TermIntroduction> {
 }
 
 /// Checks that no lesson step uses a glossary term before the course has introduced it. Returns `(lesson index, lint)`
-/// for each such use. `course` holds the name and Markdown source of each lesson, in order.
-pub fn premature_terms(course: &[(&str, &str)]) -> Vec<(usize, Lint)> {
-    let sources: Vec<&str> = course.iter().map(|(_, source)| *source).collect();
-    let introductions = introductions(&sources);
+/// for each such use. `course` holds each lesson with its name, in order.
+pub fn premature_terms(course: &[(&str, &Lesson)]) -> Vec<(usize, Lint)> {
+    let lessons: Vec<&Lesson> = course.iter().map(|(_, lesson)| *lesson).collect();
+    let introductions = introductions(&lessons);
     let mut lints = Vec::new();
-    for (lesson, source) in sources.iter().enumerate() {
-        for (step, prose) in extract_prose(source).iter().enumerate() {
+    for (lesson, parsed) in lessons.iter().enumerate() {
+        for (step, prose) in extract_prose(parsed).iter().enumerate() {
             for term in used_terms(prose) {
                 let mut known = introductions.iter();
                 let problem = match known.find(|intro| intro.term.key == term.key) {
@@ -87,23 +87,22 @@ mod tests {
 
     const SCRIPT: &str = "```quorum\nwait 1ms\n```\n";
 
-    fn lesson(steps: &[&str]) -> String {
+    fn lesson(steps: &[&str]) -> Lesson {
         let steps = steps.iter().map(|text| format!("## Step\n{text}\n"));
         let steps: String = steps.collect();
         let start = "```quorum\nstart 3 members\n```\n";
         let source = format!("---\ntitle: Quotas\nminutes: 1\nlearn: L.\n---\n{start}{steps}");
-        assert!(!extract_prose(&source).is_empty(), "{source}");
-        source
+        Lesson::parse(&source).unwrap()
     }
 
-    fn term_names(source: &str) -> Vec<&str> {
-        introduced_terms(source)
+    fn term_names(lesson: &Lesson) -> Vec<&'static str> {
+        introduced_terms(lesson)
             .iter()
             .map(|term| term.name)
             .collect()
     }
 
-    fn lint_messages(course: &[(&str, &str)]) -> Vec<(usize, usize, String)> {
+    fn lint_messages(course: &[(&str, &Lesson)]) -> Vec<(usize, usize, String)> {
         let lints = premature_terms(course).into_iter();
         let first_sentence = |text: &str| text.split(". ").next().unwrap().to_owned();
         lints

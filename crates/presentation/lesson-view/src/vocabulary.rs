@@ -1,6 +1,7 @@
 //! The glossary terms that the status line may use in the first lessons of the course.
 
 use crate::terms::introductions;
+use quorum_lessons::Lesson;
 use quorum_view::narrator::Narration;
 use quorum_words::glossary::{find_mentions, terms};
 
@@ -20,13 +21,13 @@ pub struct Vocabulary {
 }
 
 impl Vocabulary {
-    /// Returns the vocabulary of each step of the lesson `name`, given its Markdown source. The list is empty unless the
+    /// Returns the vocabulary of each step of the lesson `name`. The list is empty unless the
     /// lesson is one of [`FIRST_LESSONS`].
-    pub fn by_step(name: &str, source: &str, step_count: usize) -> Vec<Vocabulary> {
+    pub fn by_step(name: &str, lesson: &Lesson) -> Vec<Vocabulary> {
         if !FIRST_LESSONS.contains(&name) {
             return Vec::new();
         }
-        let introduced = introductions(&[source]);
+        let introduced = introductions(&[lesson]);
         // The first term that the lesson has yet to introduce ends the vocabulary.
         let at_step = |step: usize| {
             let index = |key| terms().iter().position(|term| term.key == key);
@@ -40,7 +41,7 @@ impl Vocabulary {
             let term_count = indexes(true).min().or_else(after_last)?;
             Some(Vocabulary { term_count })
         };
-        (0..step_count).filter_map(at_step).collect()
+        (0..lesson.steps.len()).filter_map(at_step).collect()
     }
 
     /// Ends the status line before its first sentence with a term that hasn't been introduced.

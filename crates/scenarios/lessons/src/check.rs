@@ -2,41 +2,30 @@
 
 mod decision;
 mod edition;
+mod translation;
 
-pub use decision::compare_translated_decisions;
 pub use edition::lint_edition_fallback;
+pub use translation::compare_translation;
 
 use super::goal_tracker::GoalTracker;
 use super::highlight::UiPart;
 use super::highlight_lints::lint_hidden_highlights;
-use super::lesson::{Lesson, Question, Step, StepExtras};
+use super::lesson::{Lesson, Step};
 use super::lint::Lint;
 use super::play::{
     Highlight, HighlightedText, PlayedLesson, PlayedStep, play, replay_cluster_of_step,
 };
-use super::text::{Link, StyledSpan, Text};
+use super::text::{Link, StyledSpan};
 use decision::check_decision;
-use quorum_base::SharedSort;
 use quorum_cluster::default_name;
 use quorum_raft::NodeId;
 use quorum_script::{Failure, Maintenance, StatementKind};
 use quorum_timeline::Session;
 use std::iter::zip;
 
-/// Plays a lesson from start to end and returns the problems found. [`check_with_source`] runs additional checks.
+/// Plays a lesson from start to end and returns the problems found. A quiz answer that breaks a Raft rule is played with
+/// that rule disabled.
 pub fn check(lesson: &Lesson) -> Vec<Lint> {
-    lint_lesson(lesson, &[])
-}
-
-/// Lints a lesson like [`check`]. Also plays every quiz answer that breaks a Raft rule, with that rule disabled, and
-/// reports a lesson that has fallen back to an older edition. `text` is the Markdown source of `lesson`.
-pub fn check_with_source(lesson: &Lesson, text: &str) -> Vec<Lint> {
-    let mut lints = lint_edition_fallback(lesson, text);
-    lints.extend(lint_lesson(lesson, &Lesson::parse_step_extras(text)));
-    lints
-}
-
-fn lint_lesson(lesson: &Lesson, extras: &[StepExtras]) -> Vec<Lint> {
     let (mut session, run) = match play(lesson) {
         Ok(played) => played,
         Err(failure) => return vec![failure_lint(&failure)],
@@ -49,7 +38,7 @@ fn lint_lesson(lesson: &Lesson, extras: &[StepExtras]) -> Vec<Lint> {
         {
             session = next_cluster;
         }
-        match extras.get(index).and_then(|extra| extra.decision.as_ref()) {
+        match &step.decision {
             Some(decision) => lints.extend(check_decision(step, played, decision, &mut session)),
             None => lints.extend(check_highlights(step, played, &mut session)),
         }
@@ -182,95 +171,4 @@ fn check_goals(
     let missed = &goals.get(tracker.reached_count())?.condition.text;
     let message = format!("the script does not reach this goal: {missed}");
     Some(Lint::at_step(step, message))
-}
-
-/// Reports differences between a lesson and its translation other than the prose. Line numbers refer to `lesson`.
-pub fn compare_translation(lesson: &Lesson, other: &Lesson) -> Vec<Lint> {
-    let mut lints = Vec::new();
-    let mut report = |line, message: String| lints.push(Lint { line, message });
-    if lesson.minutes != other.minutes {
-        let message = format!("`minutes` is {} in the other language", other.minutes);
-        report(1, message);
-    }
-    if lesson.further_practice.is_some() != other.further_practice.is_some() {
-        report(1, "`more` is set in only one language".to_owned());
-    }
-    let (start, others) = (&lesson.script.start, &other.script.start);
-    if (&start.options, start.seed) != (&others.options, others.seed) {
-        let message = "the other language starts a different cluster";
-        report(start.line, message.to_owned());
-    }
-    let mut pairs = zip(&lesson.script.statements, &other.script.statements);
-    if let Some((ours, other)) = pairs.find(|(a, b)| !is_same_statement(&a.kind, &b.kind)) {
-        let message = format!("the other language has this instead: {}", other.text);
-        report(ours.line, message);
-    }
-    if lesson.steps.len() != other.steps.len() {
-        let message = format!("the other language has {} steps", other.steps.len());
-        report(1, message);
-        return lints;
-    }
-    for (step, other) in lesson.steps.iter().zip(&other.steps) {
-        for difference in step_differences(step, other) {
-            let message = format!("{difference} from the other language");
-            lints.push(Lint::at_step(step, message));
-        }
-    }
-    lints
-}
-
-/// Returns whether two script statements are equal, ignoring line numbers.
-fn is_same_statement(a: &StatementKind, b: &StatementKind) -> bool {
-    match (a, b) {
-        (StatementKind::Start(a), StatementKind::Start(b)) => {
-            (&a.options, a.seed) == (&b.options, b.seed)
-        }
-        _ => a == b,
-    }
-}
-
-fn step_differences(step: &Step, other: &Step) -> Vec<&'static str> {
-    let answers = |step: &Step| {
-        let choices = |question: &Question| {
-            let choices = question.choices.iter();
-            let choices =
-                choices.map(|choice| (choice.is_correct, sorted_targets(&choice.feedback)));
-            (sorted_targets(&question.text), choices.collect::<Vec<_>>())
-        };
-        step.question.as_ref().map(choices)
-    };
-    let task_key = |step: &Step| {
-        let task = step.task.as_ref()?;
-        let goals = task.goals.iter().map(|goal| goal.condition.tests.clone());
-        let hints = task.hints.iter().map(sorted_targets);
-        let goal_hints = task.goals.iter().map(|goal| goal.hints.clone());
-        let until = task.frozen_until.as_ref().map(|until| until.tests.clone());
-        let hints: (Vec<_>, Vec<_>) = (hints.collect(), goal_hints.collect());
-        Some((task.show.clone(), until, goals.collect::<Vec<_>>(), hints))
-    };
-    let mut differences = Vec::new();
-    if (&step.script, &step.continuation) != (&other.script, &other.continuation) {
-        differences.push("the script differs");
-    }
-    if sorted_targets(&step.text) != sorted_targets(&other.text) {
-        differences.push("the highlights differ");
-    }
-    if answers(step) != answers(other) {
-        differences.push("the answers or their highlights differ");
-    }
-    if task_key(step) != task_key(other) {
-        differences.push("the task differs");
-    }
-    differences
-}
-
-/// Returns a text's highlight targets as sorted strings, since a translation may mention them in a different order.
-fn sorted_targets(text: &Text) -> Vec<String> {
-    let mut marks: Vec<String> = text
-        .highlight_targets
-        .iter()
-        .map(|mark| format!("{mark:?}"))
-        .collect();
-    marks.shared_sort();
-    marks
 }

@@ -1,20 +1,13 @@
 //! Decision questions, in which the student answers as one Raft member. The step's script is played with and without a
 //! Raft rule; the two simulation runs diverge at the moment the member decides.
 
-use super::lesson::{DecisionQuestion, Lesson, Moral, Step};
+use super::lesson::{DecisionQuestion, Step};
 use super::play::{Highlight, PlayedStep, resolve_highlights};
 use quorum_cluster::{Address, TraceEvent, TraceEventKind};
 use quorum_raft::NodeId;
 use quorum_raft::rules::Rule;
 use quorum_sim::SimTime;
 use quorum_timeline::{Position, RecordedAction, Session};
-
-/// Returns the [`Moral`] (closing takeaway), if any, of each step in a lesson's Markdown source. The list is empty if
-/// the source has errors.
-pub fn step_takeaways(lesson: &str) -> Vec<Option<Moral>> {
-    let steps = Lesson::parse_step_extras(lesson);
-    steps.into_iter().map(|step| step.decision?.moral).collect()
-}
 
 /// The point in a lesson's simulation run at which a member makes the decision that the student is asked about.
 #[derive(Clone, PartialEq, Eq, Debug)]
@@ -60,7 +53,7 @@ impl DecisionQuestion {
         let first = runs
             .filter_map(|run| run.divergence)
             .min_by_key(|divergence| divergence.common_event_count);
-        // Any other divergence is an authoring error, which `check_with_source` reports.
+        // Any other divergence is an authoring error, which `check` reports.
         let first = first.filter(|first| {
             first.member == Some(member) && first.common_event_count >= prior_events
         });

@@ -23,13 +23,12 @@ const MIN_GOAL_HOLD_US: u64 = 2_000_000;
 const POLL_INTERVAL_US: u64 = 2_000;
 
 /// Reports puzzles whose reference solution depends on lucky timing, or whose last goal holds only briefly. These are
-/// warnings; the lesson is still playable. `text` is the Markdown source of `lesson`.
-pub fn find_flaky_puzzles(lesson: &Lesson, text: &str) -> Vec<Lint> {
+/// warnings; the lesson is still playable.
+pub fn find_flaky_puzzles(lesson: &Lesson) -> Vec<Lint> {
     let Ok((mut session, played)) = play(lesson) else {
         return Vec::new();
     };
     let mut guide = Guide::new(lesson.clone(), played, &mut session);
-    guide.load_extras(text, &mut session);
     let mut notes = Vec::new();
     for (index, step) in lesson.steps.iter().enumerate() {
         guide.open_step(index, &mut session);

@@ -11,13 +11,13 @@ mod resume;
 mod sandbox;
 mod time_freeze;
 
-pub use phase::{ForwardLabel, GuideEvent, StepPhase};
+pub use phase::{ForwardLabel, GuideEvent, StepPhase, SwitchOutcome};
 pub use puzzle::HintOutcome;
 
 use super::decision::PlayedDecision;
 use super::goal_tracker::GoalTracker;
 use super::highlight::UiPart;
-use super::lesson::{Lesson, Question, Step, StepExtras, Task};
+use super::lesson::{Lesson, Question, Step, Task};
 use super::play::{Highlight, HighlightedText, PlayedLesson, PlayedStep, play};
 use quorum_base::SharedSort;
 use quorum_raft::rules::Rule;
@@ -40,8 +40,6 @@ pub struct Guide {
     phase: StepPhase,
     /// The index of the answer chosen for the current step's quiz question.
     chosen_answer: Option<usize>,
-    /// Each step's parsed data beyond [`Step`], such as its puzzle. Empty until [`Guide::load_extras`] is called.
-    step_extras: Vec<StepExtras>,
     /// The member whose role the student plays in the current quiz question, if any, and the moment that it decides.
     decision: Option<PlayedDecision>,
     /// The Raft rule that the chosen quiz answer breaks, and the result of replaying the step with that rule disabled.
@@ -86,7 +84,6 @@ impl Guide {
             played_lesson: played,
             phase: StepPhase::Reading,
             chosen_answer: None,
-            step_extras: Vec::new(),
             decision: None,
             rule_off_replay: None,
             session_generation: 0,
@@ -103,51 +100,32 @@ impl Guide {
         guide
     }
 
-    /// Loads puzzles and decision questions (quiz questions answered as one Raft member) from the lesson's Markdown
-    /// source. Until then, they behave as ordinary tasks and questions. Call this after [`Guide::new`],
-    /// [`Guide::resume`] and [`Guide::switch_translation`].
-    ///
-    /// If loading adds or changes the current step's decision question, restarts the step and returns `true`.
-    pub fn load_extras(&mut self, text: &str, session: &mut Session) -> bool {
-        let (were_known, before) = (
-            !self.step_extras.is_empty(),
-            self.decision_member_and_rules(),
-        );
-        self.step_extras = Lesson::parse_step_extras(text);
-        if !were_known && self.is_puzzle() {
-            self.maybe_freeze(session);
-        }
-        let has_changed =
-            self.phase != StepPhase::Finished && self.decision_member_and_rules() != before;
-        if has_changed {
-            self.open_step(self.step, session)
-        } else {
-            self.refresh_rule_off_highlights()
-        }
-        has_changed
-    }
-
     pub fn lesson(&self) -> &Lesson {
         &self.lesson
     }
 
-    /// Switches to a translation of the lesson, keeping the student's progress. Returns `false` and changes nothing if
-    /// the translation's script plays differently; use [`Guide::resume`] in that case.
-    pub fn switch_translation(&mut self, lesson: Lesson) -> bool {
+    /// Switches to a translation or an edited version of the lesson, keeping the student's progress if possible.
+    pub fn switch_translation(&mut self, lesson: Lesson, session: &mut Session) -> SwitchOutcome {
         // Play it again, since highlights are listed in text order, which depends on the language.
         let Ok((_, mut played)) = play(&lesson) else {
-            return false;
+            return SwitchOutcome::Rejected;
         };
         played.branch = self.played_lesson.branch;
         let bounds = |played: &PlayedLesson| -> Vec<(Position, Position)> {
             let steps = played.steps.iter();
             steps.map(|step| (step.from, step.stop)).collect()
         };
-        let is_same = bounds(&played) == bounds(&self.played_lesson);
-        if is_same {
-            (self.lesson, self.played_lesson) = (lesson, played);
+        if bounds(&played) != bounds(&self.played_lesson) {
+            return SwitchOutcome::Rejected;
         }
-        is_same
+        let decision = self.decision_member_and_rules();
+        (self.lesson, self.played_lesson) = (lesson, played);
+        if self.phase != StepPhase::Finished && self.decision_member_and_rules() != decision {
+            self.open_step(self.step, session);
+            return SwitchOutcome::StepRestarted;
+        }
+        self.refresh_rule_off_highlights();
+        SwitchOutcome::Continued
     }
 
     /// Returns the result of playing the lesson's script: where each step starts and ends, and what it highlights.

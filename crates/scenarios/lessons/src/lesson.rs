@@ -31,7 +31,16 @@ pub struct Step {
     /// The text shown before the step's script plays.
     pub text: Text,
     pub question: Option<Question>,
+    /// The member and the Raft rules of a question that the student answers as one member.
+    pub decision: Option<DecisionQuestion>,
     pub task: Option<Task>,
+    /// The additional data of a task that is a puzzle.
+    pub puzzle: Option<Puzzle>,
+    /// The text below the step's script, which may be empty. It is shown after a task is completed, or while the run
+    /// plays on after a quiz question has been answered.
+    pub epilogue: Text,
+    /// The free-text question of the step's `explain` block, which students answer for their teacher.
+    pub explain_prompt: Option<Text>,
     /// The step's first script block, as indices of statements in [`Lesson::script`]. May be empty.
     pub script: Range<usize>,
     /// The step's second script block, as indices of statements in [`Lesson::script`]. It plays after the pause that
@@ -81,6 +90,11 @@ impl Step {
     /// Returns whether the step has a quiz question or a task.
     pub fn is_interactive(&self) -> bool {
         self.question.is_some() || self.task.is_some()
+    }
+
+    /// Returns the takeaway that ends the step. Only a decision question can have one.
+    pub fn moral(&self) -> Option<&Moral> {
+        self.decision.as_ref()?.moral.as_ref()
     }
 
     /// Returns the step's main text, quiz question, answer feedback and hints, in that order.
@@ -146,19 +160,9 @@ pub struct Goal {
     pub hints: Range<usize>,
 }
 
-/// Additional parsed data of a lesson step. It is separate because adding fields to [`Step`] would break the public
-/// API.
-#[derive(Clone, PartialEq, Eq, Debug, Default)]
-pub(super) struct StepExtras {
-    pub(super) puzzle: Option<Puzzle>,
-    pub(super) decision: Option<DecisionQuestion>,
-    /// The free-text question of the step's `explain` block.
-    pub(super) explain_prompt: Option<Text>,
-}
-
 /// A quiz question in which the student plays the role of one Raft member, named in a line such as `as infra3`.
 #[derive(Clone, PartialEq, Eq, Debug)]
-pub(super) struct DecisionQuestion {
+pub struct DecisionQuestion {
     pub(super) member: Target,
     /// For each quiz answer, the Raft rule that it breaks, if any. Choosing the answer disables that rule.
     pub(super) broken_rule_by_choice: Vec<Option<Rule>>,
@@ -176,7 +180,7 @@ pub struct Moral {
 
 /// The data that a `puzzle` block has in addition to its [`Task`].
 #[derive(Clone, PartialEq, Eq, Debug, Default)]
-pub(super) struct Puzzle {
+pub struct Puzzle {
     pub(super) near_misses: Vec<NearMiss>,
     /// For each of the task's hints, the `unless` condition under which the hint is skipped.
     pub(super) hint_skip_conditions: Vec<Option<Condition>>,

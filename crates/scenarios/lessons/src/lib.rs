@@ -7,16 +7,16 @@
 //!
 //! # Modules
 //! - `lesson`, `text`, `highlight`: the data model.
-//! - `markdown`, `parser`, `source`: parse a file into the model, or into [`quorum_script`] errors located in the file.
-//! - `epilogue`, `prose`: extract the text below a step's script, and all prose for glossary checks.
+//! - `markdown`, `parser`, `source_map`: parse a file into the model, or into [`quorum_script`] errors located in the file.
+//! - `prose_extraction`: all prose of a lesson, for glossary checks.
 //! - `play`, `guide`, `goal_tracker`: play a lesson's script, track the student's progress and detect reached goals.
 //! - `decision`: questions that the student answers as one member. A wrong answer plays with a Raft rule disabled.
 //! - `submission`, `archived_puzzles`: grade the run that solved a task, also against puzzles of earlier releases.
-//! - `homework`, `explanation`: all of a student's submissions and free-text answers in one link.
-//! - `puzzle`, `solution_search`, `flakiness`: tasks that count moves, and checks for shorter or unreliable solutions.
+//! - `homework_link`: all of a student's submissions and free-text answers in one link.
+//! - `solution_search`, `flakiness`: check a puzzle for shorter or unreliable solutions.
 //! - `shared_lesson`, `scorm`, `zip`: export lessons as a link, or as a package for a learning management system.
 //! - `from_script`: converts a script into a lesson.
-//! - `check`, `lint`, `visibility`: check that a lesson plays, its tasks are solvable and its highlights are visible.
+//! - `check`, `lint`, `highlight_lints`: check that a lesson plays, its tasks are solvable and its highlights are visible.
 //!
 //! # Branches and sessions
 //! The lesson's run is one branch of a session, played to its end before the first step is shown. A student who watches
@@ -28,7 +28,6 @@
 mod archived_puzzles;
 mod check;
 mod decision;
-mod explain_prompt;
 mod flakiness;
 mod from_script;
 mod goal_tracker;
@@ -42,39 +41,31 @@ mod markdown;
 mod parser;
 mod play;
 mod prose_extraction;
-mod puzzle;
 mod scorm;
 mod shared_lesson;
 mod solution_search;
 mod source_map;
-mod step_epilogue;
 mod submission;
 mod text;
 mod zip;
 
-pub use check::{
-    check, check_with_source, compare_translated_decisions, compare_translation,
-    lint_edition_fallback,
-};
-pub use decision::{PlayedDecision, step_takeaways};
-pub use explain_prompt::{compare_translated_prompts, explain_prompts};
+pub use check::{check, compare_translation, lint_edition_fallback};
+pub use decision::PlayedDecision;
 pub use flakiness::find_flaky_puzzles;
 pub use from_script::{is_script, script_to_lesson_markdown};
-pub use guide::{ForwardLabel, Guide, GuideEvent, HintOutcome, StepPhase};
+pub use guide::{ForwardLabel, Guide, GuideEvent, HintOutcome, StepPhase, SwitchOutcome};
 pub use highlight::{HighlightTarget, UiPart};
 pub use homework_link::{Homework, MAX_EXPLANATION_CHARS};
-pub use lesson::{Choice, Goal, Lesson, Moral, Question, Step, Task};
+pub use lesson::{Choice, DecisionQuestion, Goal, Lesson, Moral, Puzzle, Question, Step, Task};
 pub use lint::Lint;
 pub use parser::{MAX_HIGHLIGHTS, MAX_LESSON_BYTES};
 pub use play::{
     Highlight, HighlightedText, PlayedLesson, PlayedStep, play, play_with_edition_fallback,
 };
 pub use prose_extraction::{StepProse, extract_prose};
-pub use puzzle::{compare_translated_puzzles, is_puzzle_by_step};
 pub use scorm::{PackagedLesson, SCORM_ASSETS, build_scorm_package};
 pub use shared_lesson::{LessonLinkError, SharedLesson};
 pub use solution_search::{SolutionSearchResult, find_shorter_solution};
-pub use step_epilogue::step_epilogues;
 pub use submission::{Grade, Submission, SubmissionError};
 pub use text::{Block, Link, StyledSpan, Text};
 pub use zip::ZipWriter;

@@ -2,12 +2,13 @@
 
 mod blocks;
 mod decision;
+mod epilogue;
 mod front_matter;
 mod highlights;
 
 pub use highlights::MAX_HIGHLIGHTS;
 
-use super::lesson::{Lesson, Question, Step, StepExtras};
+use super::lesson::{Lesson, Question, Step};
 use super::markdown::{Fence, Heading, Section, parse_sections};
 use super::source_map::Source;
 use super::text::Text;
@@ -28,13 +29,6 @@ const FENCE_TAGS: [&str; 6] = ["quorum", "look", "ask", "do", "puzzle", "explain
 /// The separator between the fields of a line, such as a quiz answer and its feedback.
 const FIELD_SEPARATOR: &str = " | ";
 
-/// Returns the Markdown section of each step in a lesson's source, ignoring any errors.
-pub(super) fn step_sections(lesson: &str) -> impl Iterator<Item = Section<'_>> {
-    let (_, body) = Parser::new(lesson).parse_front_matter();
-    let sections = parse_sections(lesson, body..lesson.len(), &FENCE_TAGS);
-    { sections.into_iter() }.filter(|section| section.heading.is_some())
-}
-
 /// The state of parsing one lesson file.
 ///
 /// Prose can refer to a member by a name that an earlier `let` statement of the script has defined. Each step is
@@ -51,16 +45,6 @@ impl Lesson {
     /// # Errors
     /// Returns every error found, with its line and column in `text`, but at most 20 in a row for one line.
     pub fn parse(text: &str) -> Result<Lesson, ScriptErrors> {
-        Lesson::parse_with_extras(text).map(|(lesson, _)| lesson)
-    }
-
-    /// Parses only the [`StepExtras`] of each step in a lesson. Returns an empty list if the lesson has errors.
-    pub(super) fn parse_step_extras(text: &str) -> Vec<StepExtras> {
-        Lesson::parse_with_extras(text).map_or_else(|_| Vec::new(), |(_, extras)| extras)
-    }
-
-    /// Parses a lesson like [`Lesson::parse`], and also returns the [`StepExtras`] of each step.
-    pub(super) fn parse_with_extras(text: &str) -> Result<(Lesson, Vec<StepExtras>), ScriptErrors> {
         let size = text.len();
         if size > MAX_LESSON_BYTES {
             let message = format!("this lesson has {size} bytes; the limit is {MAX_LESSON_BYTES}");
@@ -72,9 +56,9 @@ impl Lesson {
         if let Some(before) = sections.next() {
             parser.parse_preamble(&before);
         }
-        let (steps, extras): (Vec<Step>, Vec<StepExtras>) = sections
+        let steps: Vec<Step> = sections
             .filter_map(|section| parser.parse_step(&section))
-            .unzip();
+            .collect();
         if steps.is_empty() && parser.errors.is_empty() {
             return Err(ScriptErrors::for_whole_script(
                 "this lesson has no steps; start one with a heading: ## Leader election".to_owned(),
@@ -84,17 +68,14 @@ impl Lesson {
         errors.shared_sort_by_key(|error| error.place);
         errors.dedup_by_key(|error| error.place);
         match parser.script_parser.finish() {
-            Some(script) if errors.is_empty() => {
-                let lesson = Lesson {
-                    title: front.title,
-                    minutes: front.minutes,
-                    objective: front.objective,
-                    further_practice: front.further_practice,
-                    steps,
-                    script,
-                };
-                Ok((lesson, extras))
-            }
+            Some(script) if errors.is_empty() => Ok(Lesson {
+                title: front.title,
+                minutes: front.minutes,
+                objective: front.objective,
+                further_practice: front.further_practice,
+                steps,
+                script,
+            }),
             _ => Err(ScriptErrors { errors }),
         }
     }
@@ -142,7 +123,7 @@ impl<'a> Parser<'a> {
         }
     }
 
-    fn parse_step(&mut self, section: &Section<'_>) -> Option<(Step, StepExtras)> {
+    fn parse_step(&mut self, section: &Section<'_>) -> Option<Step> {
         let heading = section.heading.as_ref()?;
         for fence in section.fences_tagged("cluster") {
             self.script_parser.reset_for_new_cluster();
@@ -155,7 +136,7 @@ impl<'a> Parser<'a> {
             0..section.script_block_end(),
             &mut text.highlight_targets,
         );
-        self.check_epilogue(section);
+        let epilogue = self.parse_epilogue(section);
         for fence in section.fences_tagged("look") {
             self.parse_highlight_block(fence, &mut text.highlight_targets);
         }
@@ -181,22 +162,20 @@ impl<'a> Parser<'a> {
         if let Some(fence) = scripts.next() {
             self.parse_script(fence);
         }
-        let step = Step {
+        let explain = section.fences_tagged("explain").next();
+        Some(Step {
             line: self.source.line_at(heading.byte_range.start),
             title: heading.title.clone(),
             text,
             question,
+            decision,
             task,
+            puzzle: puzzle.flatten(),
+            epilogue,
+            explain_prompt: explain.map(|fence| self.parse_explain_prompt(fence)),
             script: start..stop,
             continuation: stop..self.script_parser.statement_count(),
-        };
-        let explain = section.fences_tagged("explain").next();
-        let extras = StepExtras {
-            puzzle: puzzle.flatten(),
-            decision,
-            explain_prompt: explain.map(|fence| self.parse_explain_prompt(fence)),
-        };
-        Some((step, extras))
+        })
     }
 
     /// Checks a step's heading and that its blocks form a valid combination.
@@ -267,14 +246,6 @@ impl<'a> Parser<'a> {
             let message = "move this above the step's script, since it is shown first";
             self.report(late, message, "or start a new step with `## `");
         }
-    }
-
-    /// Rejects links in the text below a step's script, since the cluster keeps changing while that text is shown.
-    fn check_epilogue(&mut self, section: &Section<'_>) {
-        section.blocks(section.epilogue_range(), &mut |_, at| {
-            self.report_misplaced_link(at);
-            None
-        });
     }
 
     fn report_misplaced_link(&mut self, at: Range<usize>) {

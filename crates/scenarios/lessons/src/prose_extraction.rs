@@ -1,7 +1,6 @@
 //! Extracts all prose of a lesson, step by step, for tools that check its wording.
 
-use super::lesson::{Lesson, Step, StepExtras};
-use super::step_epilogue::step_epilogues;
+use super::lesson::{Lesson, Step};
 use super::text::{StyledSpan, Text};
 
 /// The prose of one lesson step, split by whether every student is sure to see it.
@@ -16,15 +15,9 @@ pub struct StepProse {
     pub skippable: Vec<StyledSpan>,
 }
 
-/// Returns the prose of each step in a lesson's Markdown source. The list is empty if the source has errors.
-pub fn extract_prose(source: &str) -> Vec<StepProse> {
-    let Ok((lesson, extras)) = Lesson::parse_with_extras(source) else {
-        return Vec::new();
-    };
-    let steps = lesson.steps.iter().zip(&extras).zip(step_epilogues(source));
-    let mut steps: Vec<StepProse> = steps
-        .map(|((step, extras), epilogue)| step_prose(step, extras, &epilogue))
-        .collect();
+/// Returns the prose of each step of a lesson.
+pub fn extract_prose(lesson: &Lesson) -> Vec<StepProse> {
+    let mut steps: Vec<StepProse> = lesson.steps.iter().map(step_prose).collect();
     if let Some(last) = steps.last_mut() {
         let front_matter = [&lesson.title, &lesson.objective].into_iter();
         let spans = front_matter
@@ -35,7 +28,7 @@ pub fn extract_prose(source: &str) -> Vec<StepProse> {
     steps
 }
 
-fn step_prose(step: &Step, extras: &StepExtras, epilogue: &Text) -> StepProse {
+fn step_prose(step: &Step) -> StepProse {
     let (mut essential, mut incidental) = (Vec::new(), vec![StyledSpan::plain(&step.title)]);
     let add = |spans: &mut Vec<StyledSpan>, text: &Text| spans.extend(text.spans().cloned());
     add(&mut essential, &step.text);
@@ -44,7 +37,7 @@ fn step_prose(step: &Step, extras: &StepExtras, epilogue: &Text) -> StepProse {
         for choice in &question.choices {
             incidental.extend_from_slice(&choice.text);
             // A decision question repeats until it is answered correctly, so every student sees that feedback.
-            if choice.is_correct && extras.decision.is_some() {
+            if choice.is_correct && step.decision.is_some() {
                 add(&mut essential, &choice.feedback);
             } else {
                 add(&mut incidental, &choice.feedback);
@@ -52,7 +45,7 @@ fn step_prose(step: &Step, extras: &StepExtras, epilogue: &Text) -> StepProse {
         }
     }
     if let Some(task) = &step.task {
-        add(&mut essential, epilogue);
+        add(&mut essential, &step.epilogue);
         for goal in &task.goals {
             incidental.extend_from_slice(&goal.text);
         }
@@ -60,17 +53,16 @@ fn step_prose(step: &Step, extras: &StepExtras, epilogue: &Text) -> StepProse {
             add(&mut incidental, hint);
         }
     } else {
-        add(&mut incidental, epilogue);
+        add(&mut incidental, &step.epilogue);
     }
-    let decision = extras.decision.as_ref();
-    if let Some(moral) = decision.and_then(|decision| decision.moral.as_ref()) {
+    if let Some(moral) = step.moral() {
         essential.extend_from_slice(&moral.rule);
         essential.extend_from_slice(&moral.safety_property);
     }
-    for near_miss in extras.puzzle.iter().flat_map(|extra| &extra.near_misses) {
+    for near_miss in step.puzzle.iter().flat_map(|puzzle| &puzzle.near_misses) {
         incidental.extend_from_slice(&near_miss.text);
     }
-    if let Some(explain) = &extras.explain_prompt {
+    if let Some(explain) = &step.explain_prompt {
         add(&mut incidental, explain);
     }
     StepProse {

@@ -134,7 +134,6 @@ fn candidate_moves(world: &World, played: &PlayedStep) -> Vec<Action> {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::is_puzzle_by_step;
 
     /// Returns a lesson whose puzzle is to crash two members, with `solution` as its reference script.
     fn puzzle_source(solution: &str) -> String {
@@ -148,7 +147,6 @@ mod tests {
     #[test]
     fn shorter_solution_is_found_only_if_one_exists() {
         let text = puzzle_source("crash infra1\nrestart infra1\ncrash infra2\ncrash infra3");
-        assert_eq!(is_puzzle_by_step(&text), [false, true]);
         let long = find_shorter_solution(&Lesson::parse(&text).unwrap(), 1, 500).unwrap();
         assert!(long.moves.unwrap().len() < 4);
         let short = puzzle_source("crash infra1 infra2");

@@ -3,7 +3,7 @@
 use super::*;
 use crate::ui::tools::lesson::{self, FormMessage};
 use crate::ui::tools::submissions;
-use quorum_lessons::{Homework, Lesson, check_with_source};
+use quorum_lessons::{Homework, Lesson, check};
 use quorum_words::set_language;
 
 /// Returns the example homework lesson from `docs/homework.md`.
@@ -48,7 +48,7 @@ fn submission_link(page: &mut Page) -> String {
 #[test]
 fn example_homework_passes_lint() {
     let text = homework_text();
-    assert_eq!(check_with_source(&Lesson::parse(text).unwrap(), text), []);
+    assert_eq!(check(&Lesson::parse(text).unwrap()), []);
 }
 
 #[test]

@@ -79,7 +79,12 @@ fn first_lessons_show_exactly_the_leading_sentences_with_taught_terms() {
         let read =
             |name| fs::read_to_string(format!("lessons/{name}/{}.md", language().code())).unwrap();
         let sources = FIRST_LESSONS.map(read);
-        let introduced = introductions(&sources.each_ref().map(String::as_str));
+        let introduced = introductions(
+            &sources
+                .each_ref()
+                .map(|it| quorum_lessons::Lesson::parse(it).unwrap())
+                .each_ref(),
+        );
         let (mut shown, mut shortened, mut hidden) = (0, 0, 0);
         for (lesson, step, line, whole) in status_lines_of_first_lessons() {
             let is_taught = |sentence: &&str| {

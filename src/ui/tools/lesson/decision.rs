@@ -29,7 +29,8 @@ fn shows_rules_table(guide: &Guide) -> bool {
 }
 
 fn raft_rules_by_step(guide: &Guide) -> impl Iterator<Item = (usize, &Moral)> {
-    (0..guide.lesson().steps.len()).filter_map(|step| Some((step, guide.moral(step)?)))
+    let steps = guide.lesson().steps.iter().enumerate();
+    steps.filter_map(|(index, step)| Some((index, step.moral()?)))
 }
 
 /// Renders the prompt that replaces the status line while the student makes a decision.
@@ -66,7 +67,7 @@ pub fn view_reveal_animation(state: &State) -> Html {
 /// Returns the heading and text for the outcome of the student's decision, or `None` if there is no outcome to show.
 fn describe_outcome(open: &OpenLesson) -> Option<(&'static str, Vec<StyledSpan>)> {
     let guide = &open.guide;
-    let moral = guide.moral(guide.step_index());
+    let moral = guide.step().moral();
     let plain = |text: &str| StyledSpan {
         text: text.to_owned(),
         ..StyledSpan::default()

@@ -6,7 +6,7 @@ use crate::ui::components::{
     button, file_button, on_input, source_editor, view_draft_bar, view_storage_warning,
 };
 use crate::ui::player::dispatcher;
-use quorum_lessons::{MAX_LESSON_BYTES, check_with_source};
+use quorum_lessons::{MAX_LESSON_BYTES, check, lint_edition_fallback};
 use quorum_words::{Language, tr};
 use web_sys::File;
 use yew::prelude::*;
@@ -67,7 +67,10 @@ impl State {
     pub(super) fn lint_draft(&mut self) {
         self.needs_lint = false;
         let open = self.open_lesson.as_ref().filter(|_| self.shows_draft());
-        let lints = open.map(|open| check_with_source(open.guide.lesson(), &open.markdown));
+        let lints = open.map(|open| {
+            let lesson = open.guide.lesson();
+            [lint_edition_fallback(lesson, &open.markdown), check(lesson)].concat()
+        });
         let lines = lints.into_iter().flatten().map(|lint| lint.to_string());
         self.lint_output = lines.collect::<Vec<_>>().join("\n");
     }

@@ -10,7 +10,7 @@ use quorum_homework_view::Assignment;
 use quorum_lesson_view as view;
 use quorum_lesson_view::{QuizScore, Vocabulary, source_urls};
 use quorum_lessons::{
-    Guide, Homework, Lesson, SharedLesson, UiPart, play_with_edition_fallback, step_epilogues,
+    Guide, Homework, Lesson, SharedLesson, SwitchOutcome, UiPart, play_with_edition_fallback,
 };
 use quorum_script::Failure;
 use quorum_timeline::Saved;
@@ -118,16 +118,18 @@ impl State {
             .open_lesson
             .as_mut()
             .filter(|open| open.name == name && self.start.is_none())
-            && open.guide.switch_translation(lesson.clone())
+            && let outcome = open
+                .guide
+                .switch_translation(lesson.clone(), &mut player.session)
+            && outcome != SwitchOutcome::Rejected
         {
-            let restarts = open.guide.load_extras(&text, &mut player.session);
             // An edit of the draft may have added or removed a question.
             open.score = QuizScore::from_text(&open.score.to_string(), &lesson);
             open.parts_by_step = parts_by_step(&lesson);
-            open.assignment = Assignment::new(lesson, &text);
-            open.key_terms = view::introduced_terms(&text);
-            (open.step_epilogues, open.markdown) = (step_epilogues(&text), text);
-            if restarts {
+            open.key_terms = view::introduced_terms(&lesson);
+            open.assignment = Assignment::new(lesson);
+            open.markdown = text;
+            if outcome == SwitchOutcome::StepRestarted {
                 self.enter_phase(player)
             } else {
                 self.update_announcement(player)
@@ -166,7 +168,7 @@ impl State {
         let failed = |failure: Failure| failure.to_string();
         let (scripted, played) = play_with_edition_fallback(&mut lesson, &text).map_err(failed)?;
         let leader_intervals = view::leader_changes(&scripted);
-        let (mut session, mut guide) = match saved_session {
+        let (session, guide) = match saved_session {
             Some(mut saved) => {
                 let guide = Guide::resume(lesson, step, &mut saved).map_err(failed)?;
                 (saved, guide)
@@ -179,8 +181,7 @@ impl State {
             }
         };
         player.status = None;
-        guide.load_extras(&text, &mut session);
-        let assignment = Assignment::new(guide.lesson().clone(), &text);
+        let assignment = Assignment::new(guide.lesson().clone());
         let previous_name = self
             .open_lesson
             .as_ref()
@@ -198,12 +199,11 @@ impl State {
             arrival: Arrival::Link,
             next_form: Default::default(),
             parts_by_step: parts_by_step(guide.lesson()),
-            vocabulary: Vocabulary::by_step(&name, &text, guide.lesson().steps.len()),
+            vocabulary: Vocabulary::by_step(&name, guide.lesson()),
             assignment,
             name,
             url_id: locator,
-            step_epilogues: step_epilogues(&text),
-            key_terms: view::introduced_terms(&text),
+            key_terms: view::introduced_terms(guide.lesson()),
             markdown: text,
             furthest_seen_position: guide.played_step().from,
             run_generation: guide.session_generation(),

@@ -65,7 +65,7 @@ use quorum_lesson_view::{
     LeaderChange, LessonPage, LessonTimeline, LessonWork, QuizScore, RuleImpact, StudentRun,
     TaskNeeds, Vocabulary,
 };
-use quorum_lessons::{ForwardLabel, Guide, Homework, StepPhase, Text, UiPart};
+use quorum_lessons::{ForwardLabel, Guide, Homework, StepPhase, UiPart};
 use quorum_timeline::{Position, RecordedAction};
 use quorum_words::glossary::Term;
 use rewind::LeftRun;
@@ -138,9 +138,6 @@ struct OpenLesson {
     leader_changes: Vec<LeaderChange>,
     /// The furthest position in the scripted run that the student has seen.
     furthest_seen_position: Position,
-    /// Each step's closing text, which follows the step's script in the lesson's source. It is shown while the
-    /// simulation plays on to the next step, or once the step's task is done.
-    step_epilogues: Vec<Text>,
     key_terms: Vec<&'static Term>,
     /// The UI parts that each step mentions or needs. The core Wasm chunk reads them, and so needs no code for lesson text.
     parts_by_step: Vec<Vec<UiPart>>,

@@ -9,7 +9,7 @@ use crate::ui::scheduler::Shared;
 use quorum_cluster::TraceEvent;
 use quorum_lesson_view as view;
 use quorum_lesson_view::{LessonPage, Passage};
-use quorum_lessons::{Guide, UiPart, explain_prompts, play_with_edition_fallback};
+use quorum_lessons::{Guide, UiPart, play_with_edition_fallback};
 use quorum_raft::NodeId;
 use quorum_words::tr;
 use yew::prelude::*;
@@ -36,9 +36,7 @@ pub fn printed_steps(state: &State) -> Option<Vec<PrintedStep>> {
     let mut lesson = open.guide.lesson().clone();
     let (mut session, played) = play_with_edition_fallback(&mut lesson, &open.markdown).ok()?;
     let mut guide = Guide::new(lesson, played, &mut session);
-    guide.load_extras(&open.markdown, &mut session);
-    let prompts = explain_prompts(&open.markdown).into_iter();
-    let steps = prompts.enumerate().map(|(step, question)| {
+    let steps = (0..guide.lesson().steps.len()).map(|step| {
         guide.open_step(step, &mut session);
         let mut player = Player::new_paused(session.clone());
         player.policy.shows_roles = state.has_taught_roles();
@@ -46,7 +44,7 @@ pub fn printed_steps(state: &State) -> Option<Vec<PrintedStep>> {
             items: guide.highlights().into_iter().cloned().collect(),
             ..Highlights::default()
         }));
-        let explain = question.map(|text| {
+        let explain = guide.step().explain_prompt.clone().map(|text| {
             let question = view_unhighlighted(text, &open.url_id);
             let written = open.student_work.explanation(Some(step)).map(str::to_owned);
             html! { <div class="to-explain">{question}<p class="ruled">{written}</p></div> }

@@ -127,11 +127,13 @@ pub fn view_task_instruction(state: &State) -> Html {
 
 /// Renders the text that follows the lesson step's script, or `otherwise` if the step has none.
 fn view_epilogue(open: &OpenLesson, otherwise: &'static str) -> Html {
-    let epilogue = open.step_epilogues.get(open.guide.step_index());
-    match epilogue.filter(|text| !text.blocks.is_empty()) {
-        Some(text) => view_unhighlighted(text.clone(), &open.url_id),
-        None if otherwise.is_empty() => Html::default(),
-        None => html! { <p>{otherwise}</p> },
+    let epilogue = &open.guide.step().epilogue;
+    if !epilogue.blocks.is_empty() {
+        view_unhighlighted(epilogue.clone(), &open.url_id)
+    } else if otherwise.is_empty() {
+        Html::default()
+    } else {
+        html! { <p>{otherwise}</p> }
     }
 }
 

@@ -1,12 +1,11 @@
 //! Lints decision questions: quiz questions in which the student plays the role of one Raft member.
 //!
-//! A wrong answer may disable a Raft rule. The student's member must then be the first whose behavior changes. All
-//! translations of a question must name the same member and rules.
+//! A wrong answer may disable a Raft rule. The student's member must then be the first whose behavior changes.
 
 use super::check_highlights;
 use crate::decision::{Divergence, RuleOffRun};
-use crate::lesson::{DecisionQuestion, Step, StepExtras};
-use crate::lint::{Lint, compare_translated_extras};
+use crate::lesson::{DecisionQuestion, Step};
+use crate::lint::Lint;
 use crate::play::PlayedStep;
 use quorum_raft::NodeId;
 use quorum_timeline::Session;
@@ -77,16 +76,4 @@ fn retain_chosen_feedback_highlights(choice: usize, mut played: PlayedStep) -> P
         highlights.retain(|_| other == choice);
     }
     played
-}
-
-/// Compares the decision questions (in which the student plays a Raft member) of two translations of a lesson. Reports
-/// any difference, such as another member or Raft rule. Line numbers refer to `lesson`.
-pub fn compare_translated_decisions(lesson: &str, other: &str) -> Vec<Lint> {
-    let key = |extras: &StepExtras| {
-        let decision = extras.decision.clone()?;
-        let has_moral = decision.moral.is_some();
-        Some((decision.member, decision.broken_rule_by_choice, has_moral))
-    };
-    let message = "the decision differs from the other language";
-    compare_translated_extras(lesson, other, message, &|a, b| key(a) != key(b))
 }

@@ -2,7 +2,6 @@
 
 use super::{Guide, StepPhase};
 use crate::decision::{PlayedDecision, RuleOffRun};
-use crate::lesson::{DecisionQuestion, Moral};
 use crate::play::replay_cluster_of_step;
 use quorum_raft::rules::Rule;
 use quorum_script::Target;
@@ -21,29 +20,15 @@ impl Guide {
         self.rule_off_replay.as_ref().map(|(rule, _)| *rule)
     }
 
-    /// Returns the takeaway that ends the given step. Only a step in which the student plays a member can have one.
-    pub fn moral(&self, step: usize) -> Option<&Moral> {
-        self.step_extras
-            .get(step)?
-            .decision
-            .as_ref()?
-            .moral
-            .as_ref()
-    }
-
     /// Returns whether the lesson has a quiz question that the student answers as one Raft member.
     pub fn has_decisions(&self) -> bool {
-        self.step_extras.iter().any(|step| step.decision.is_some())
-    }
-
-    fn parsed_decision(&self) -> Option<&DecisionQuestion> {
-        self.step_extras.get(self.step)?.decision.as_ref()
+        self.lesson.steps.iter().any(|step| step.decision.is_some())
     }
 
     /// Returns the member whose role the student plays in the current quiz question, and the Raft rule that each answer
-    /// breaks. [`Guide::load_extras`] compares this value to detect that the question has changed.
+    /// breaks. [`Guide::switch_translation`] compares this value to detect that the question has changed.
     pub(super) fn decision_member_and_rules(&self) -> Option<(Target, Vec<Option<Rule>>)> {
-        let decision = self.parsed_decision()?;
+        let decision = self.step().decision.as_ref()?;
         Some((
             decision.member.clone(),
             decision.broken_rule_by_choice.clone(),
@@ -62,9 +47,9 @@ impl Guide {
     /// finds the moment at which that member decides; otherwise clears the field.
     pub(super) fn locate_decision(&mut self, session: &mut Session) {
         self.decision = None;
-        if self.phase == StepPhase::Asking && self.parsed_decision().is_some() {
+        if self.phase == StepPhase::Asking && self.step().decision.is_some() {
             self.seek_lesson_run(self.played_step().from, session);
-            let parsed = self.parsed_decision();
+            let parsed = self.step().decision.as_ref();
             self.decision =
                 parsed.and_then(|decision| decision.locate(self.played_step(), session));
         }
@@ -72,7 +57,7 @@ impl Guide {
 
     /// If quiz answer `choice` breaks a Raft rule, replaces the session with a run in which that rule is disabled.
     pub(super) fn switch_to_rule_off_run(&mut self, choice: usize, session: &mut Session) {
-        let parsed = self.decision.as_ref().and(self.parsed_decision());
+        let parsed = self.decision.as_ref().and(self.step().decision.as_ref());
         if let Some(rule) =
             parsed.and_then(|decision| *decision.broken_rule_by_choice.get(choice)?)
             && let Some(mut run) = self.play_without_rule(rule)

@@ -63,3 +63,14 @@ pub enum GuideEvent {
     /// The task is complete.
     Done,
 }
+
+/// The result of [`Guide::switch_translation`](super::Guide::switch_translation).
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub enum SwitchOutcome {
+    /// The student continues at the same point.
+    Continued,
+    /// The current step starts again, because its decision question has changed.
+    StepRestarted,
+    /// Nothing has changed, because the script plays differently. Use [`Guide::resume`](super::Guide::resume).
+    Rejected,
+}

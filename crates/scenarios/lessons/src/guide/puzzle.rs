@@ -27,12 +27,12 @@ impl Guide {
 
     /// Returns the 0-based indices of the steps whose task is a puzzle.
     pub fn puzzle_steps(&self) -> impl Iterator<Item = usize> {
-        let steps = self.step_extras.iter().enumerate();
-        steps.filter_map(|(step, extras)| extras.puzzle.as_ref().map(|_| step))
+        let steps = self.lesson.steps.iter().enumerate();
+        steps.filter_map(|(index, step)| step.puzzle.as_ref().map(|_| index))
     }
 
     pub(super) fn puzzle(&self) -> Option<&Puzzle> {
-        self.step_extras.get(self.step)?.puzzle.as_ref()
+        self.step().puzzle.as_ref()
     }
 
     /// Restarts the current task and resets its move count.

@@ -5,7 +5,7 @@ use super::{Guide, StepPhase};
 use crate::lesson::Lesson;
 use crate::play::{PlayedStep, play_and_seek_to_step};
 use quorum_script::Failure;
-use quorum_timeline::{BranchId, Position, Session};
+use quorum_timeline::{BranchId, Position, Recording, Session};
 
 impl Guide {
     /// Resumes a lesson at the given step in a restored session, keeping the goals already reached. The session is
@@ -42,24 +42,41 @@ impl Guide {
             *session = fresh;
         }
         let mut guide = Guide::new_at_step(lesson, played, step, session);
-        if !is_same {
-            return Ok(guide);
+        if is_same {
+            guide.restore_branch(saved_branch, saved_position, run, session);
         }
-        let PlayedStep { from, end, .. } = *guide.played_step();
+        if guide.is_puzzle() {
+            guide.maybe_freeze(session);
+        }
+        if guide.phase != StepPhase::Finished && guide.step().decision.is_some() {
+            guide.open_step(guide.step, session);
+        }
+        Ok(guide)
+    }
+
+    /// Returns to the student's saved branch if it belongs to the current step. `run` is the lesson's own run.
+    fn restore_branch(
+        &mut self,
+        saved_branch: BranchId,
+        saved_position: Position,
+        run: Recording,
+        session: &mut Session,
+    ) {
+        let PlayedStep { from, end, .. } = *self.played_step();
         let Some(fork) = fork_from_first_branch(saved_branch, session) else {
-            return Ok(guide);
+            return;
         };
         let is_in_step = (from..=end).contains(&fork);
-        let is_sandbox = match guide.phase {
+        let is_sandbox = match self.phase {
             // A branch that leaves the lesson's run later includes the task's solution.
             StepPhase::Solving => fork == from,
             StepPhase::Finished => is_in_step,
             _ => false,
         };
         if is_sandbox && saved_position >= fork && session.switch_branch(saved_branch).is_ok() {
-            let unused = guide.sandbox.take();
+            let unused = self.sandbox.take();
             session.seek_position(fork);
-            guide.sandbox = Some(SandboxBranch {
+            self.sandbox = Some(SandboxBranch {
                 action_count_at_fork: run.truncated_to(fork).actions_after_setup().len(),
                 ..SandboxBranch::new(session)
             });
@@ -67,7 +84,7 @@ impl Guide {
             if let Some(unused) = unused {
                 unused.delete_if_untouched(session);
             }
-            return Ok(guide);
+            return;
         }
         let previous = session.branches().find(|info| info.id == saved_branch);
         if previous
@@ -79,7 +96,6 @@ impl Guide {
             // The student was exploring in this step.
             session.seek_position(saved_position);
         }
-        Ok(guide)
     }
 }
 

@@ -2,8 +2,8 @@
 
 use super::{assert_next_event, parse, put, run_until_event};
 use crate::{
-    ForwardLabel, Guide, GuideEvent, Highlight, Lesson, StepPhase, Submission, check_with_source,
-    compare_translated_decisions, compare_translation, play, step_epilogues,
+    ForwardLabel, Guide, GuideEvent, Highlight, Lesson, StepPhase, Submission, check,
+    compare_translation, play,
 };
 use quorum_cluster::{Address, TraceEventKind};
 use quorum_raft::rules::Rule;
@@ -68,7 +68,6 @@ wait until value name = joe at all
 
 fn start_at_decision(text: &str) -> (Guide, Session) {
     let (mut guide, mut session) = super::start_lesson(text);
-    guide.load_extras(text, &mut session);
     guide.open_step(1, &mut session);
     (guide, session)
 }
@@ -87,7 +86,7 @@ fn lints_after_edit(from: &str, to: &str) -> String {
     assert!(LESSON.contains(from), "{from}");
     let text = LESSON.replace(from, to);
     let lints = match Lesson::parse(&text) {
-        Ok(lesson) => check_with_source(&lesson, &text),
+        Ok(lesson) => check(&lesson),
         Err(errors) => return errors.render("lesson"),
     };
     lints.iter().map(ToString::to_string).collect()
@@ -105,7 +104,7 @@ fn each_step_plays_in_its_own_cluster_with_hidden_setup() {
     assert_eq!(seen, [(1, 0), (5, 1), (3, 2), (1, 3), (3, 4)]);
     let vote = &guide.played().steps[1];
     assert_eq!((vote.from.time.0, vote.actions.len()), (3_000, 1));
-    let epilogue = &step_epilogues(LESSON)[1];
+    let epilogue = &parse(LESSON).steps[1].epilogue;
     assert_eq!(epilogue.spans().next().unwrap().text, "It goes on.");
 }
 
@@ -113,7 +112,7 @@ fn each_step_plays_in_its_own_cluster_with_hidden_setup() {
 fn a_lesson_needs_no_cluster_before_a_step_that_has_its_own() {
     let (head, rest) = LESSON.split_once("```quorum").unwrap();
     let text = format!("{head}{}", &rest[rest.find("## Vote").unwrap()..]);
-    assert_eq!(check_with_source(&parse(&text), &text), []);
+    assert_eq!(check(&parse(&text)), []);
     assert_eq!(play(&parse(&text)).unwrap().0.options().members, 5);
 }
 
@@ -161,7 +160,7 @@ fn wrong_answer_plays_with_its_rule_off_then_asks_again() {
     run_until_event(&mut guide, &mut session);
     assert_eq!((guide.broken_rule(), leaders(&session)), (None, vec![1]));
     assert_eq!(guide.forward_label(), ForwardLabel::Continue);
-    let moral = guide.moral(1).unwrap();
+    let moral = guide.step().moral().unwrap();
     assert_eq!(moral.rule.len(), 3);
     assert_eq!(moral.safety_property[0].text, "One leader.");
 }
@@ -193,8 +192,7 @@ fn resume_reopens_the_decision_after_any_answer() {
         let before = session.trace_hash();
         guide.choose_answer(answer, &mut session);
         run_until_event(&mut guide, &mut session);
-        let mut guide = Guide::resume(parse(LESSON), 1, &mut session).unwrap();
-        assert!(guide.load_extras(LESSON, &mut session));
+        let guide = Guide::resume(parse(LESSON), 1, &mut session).unwrap();
         assert!(guide.decision().is_some() && session.options().raft.rules.all_on());
         assert_eq!(session.trace_hash(), before);
     }
@@ -206,12 +204,18 @@ fn translation_keeps_the_answer_but_a_changed_rule_resets_it() {
     guide.choose_answer(0, &mut session);
     run_until_event(&mut guide, &mut session);
     let other = LESSON.replace("Both lead:", "[It](#entry-1), and");
-    assert!(guide.switch_translation(parse(&other)) && !guide.load_extras(&other, &mut session));
+    assert_eq!(
+        guide.switch_translation(parse(&other), &mut session),
+        crate::SwitchOutcome::Continued
+    );
     let entry = Highlight::Entry(Index(1));
     let leader = Highlight::Members(vec![NodeId(5)]);
     assert_eq!(guide.highlights(), [&entry, &leader]);
     let other = LESSON.replace("one-vote-per-term", "step-down");
-    assert!(guide.switch_translation(parse(&other)) && guide.load_extras(&other, &mut session));
+    assert_eq!(
+        guide.switch_translation(parse(&other), &mut session),
+        crate::SwitchOutcome::StepRestarted
+    );
     assert_eq!(guide.phase(), StepPhase::Asking);
     assert_eq!(guide.broken_rule(), None);
 }
@@ -271,7 +275,7 @@ fn irrelevant_rule_causes_no_divergence_at_any_action_step() {
             "---\ntitle: T\nminutes: 1\nlearn: L.\n---\n## S\n```quorum\nstart 5 members with latency 5ms\ntime-out infra1\nstep {steps}\n\
              crash infra5\n```\n```ask\nas infra3\nDo I?\n- Yes. | without read-fresh-round | So.\n+ No. | So.\n```\n```quorum\nstep 1\n```\n"
         );
-        let lints = check_with_source(&parse(&text), &text);
+        let lints = check(&parse(&text));
         let has_no_effect = lints[0].message.contains("has no effect");
         assert!(has_no_effect, "{steps}: {lints:?}");
     }
@@ -348,14 +352,14 @@ fn decision_parses_with_no_break_spaces_and_crlf() {
 fn a_translation_has_the_same_clusters_and_decisions() {
     let longer = LESSON.replace("The [leader]", "More\nwords. The [leader]");
     assert_eq!(compare_translation(&parse(&longer), &parse(LESSON)), []);
-    assert_eq!(compare_translated_decisions(&longer, LESSON), []);
+    assert_eq!(compare_translation(&parse(&longer), &parse(LESSON)), []);
     let seed = LESSON.replace("seed 7", "seed 8");
     assert_eq!(compare_translation(&parse(&seed), &parse(LESSON)).len(), 1);
     for (from, to) in [
         ("as infra3", "as infra2"),
         ("one-vote-per-term", "step-down"),
     ] {
-        let lints = compare_translated_decisions(&LESSON.replace(from, to), LESSON);
+        let lints = compare_translation(&parse(&LESSON.replace(from, to)), &parse(LESSON));
         assert_eq!(lints.len(), 1, "{to}");
     }
 }

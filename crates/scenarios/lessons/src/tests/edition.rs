@@ -1,6 +1,6 @@
 //! Tests of the lints for a lesson that has fallen back to an older edition. The lesson editor shows them too.
 
-use crate::{Lesson, check_with_source, play_with_edition_fallback};
+use crate::{Lesson, lint_edition_fallback, play_with_edition_fallback};
 
 /// A lesson whose second cluster starts in line 12. Only edition 1 lets a member restart with a wiped disk.
 const LESSON: &str = "---\ntitle: T\nminutes: 1\nlearn: L.\n---\n```quorum\nstart 1 member\n```
@@ -10,7 +10,7 @@ expect infra1 is running\n```\n";
 fn lint_lines(text: &str) -> Vec<usize> {
     let mut lesson = Lesson::parse(text).unwrap();
     play_with_edition_fallback(&mut lesson, text).unwrap();
-    let lints = check_with_source(&lesson, text);
+    let lints = lint_edition_fallback(&lesson, text);
     lints.iter().map(|lint| lint.line).collect()
 }
 
@@ -26,5 +26,5 @@ fn lesson_that_resumes_in_an_older_edition_but_needs_none_is_not_reported() {
     let text = LESSON.replace("is running", "is crashed");
     let mut lesson = Lesson::parse(&text).unwrap();
     lesson.script.set_edition(4);
-    assert_eq!(check_with_source(&lesson, &text), []);
+    assert_eq!(lint_edition_fallback(&lesson, &text), []);
 }

@@ -275,11 +275,17 @@ fn language_can_change_mid_lesson() {
     let position = session.position();
     let english = "Yes: [this one](#candidate:1) asks [the old leader](#old), too.";
     let other = "Sim: também [ao antigo líder](#old) pede o voto [este aqui](#candidate:1).";
-    assert!(guide.switch_translation(parse(&LESSON.replace(english, other))));
+    assert_eq!(
+        guide.switch_translation(parse(&LESSON.replace(english, other)), &mut session),
+        crate::SwitchOutcome::Continued
+    );
     assert_eq!(session.position(), position);
     let is_reversed = guide.highlights().into_iter().eq(highlights.iter().rev());
     assert!(is_reversed, "highlights follow the order of the text");
-    assert!(!guide.switch_translation(parse(&LESSON.replace("seed 7", "seed 8"))));
+    assert_eq!(
+        guide.switch_translation(parse(&LESSON.replace("seed 7", "seed 8")), &mut session),
+        crate::SwitchOutcome::Rejected
+    );
 }
 
 #[test]

@@ -2,6 +2,7 @@
 
 mod decision;
 mod edition;
+mod explain_prompt;
 mod guide;
 mod parser;
 mod puzzle;

@@ -2,8 +2,7 @@
 
 use super::{assert_next_event, parse, put, run_until_event, start_lesson};
 use crate::{
-    Guide, GuideEvent, HintOutcome, Lesson, StepPhase, compare_translated_puzzles,
-    find_flaky_puzzles,
+    Guide, GuideEvent, HintOutcome, Lesson, StepPhase, compare_translation, find_flaky_puzzles,
 };
 use quorum_cluster::Action;
 use quorum_raft::NodeId;
@@ -39,12 +38,6 @@ wait until value name = joe at 2
 ```
 ";
 
-fn start_puzzle(text: &str) -> (Guide, Session) {
-    let (mut guide, mut session) = start_lesson(text);
-    guide.load_extras(text, &mut session);
-    (guide, session)
-}
-
 fn crash(session: &mut Session, member: u64) {
     let member = NodeId(member);
     session.act(Action::Crash { member }).unwrap();
@@ -52,7 +45,7 @@ fn crash(session: &mut Session, member: u64) {
 
 #[test]
 fn time_freezes_before_the_first_move_and_at_each_goal() {
-    let (mut guide, mut session) = start_puzzle(PUZZLE);
+    let (mut guide, mut session) = start_lesson(PUZZLE);
     assert!(guide.is_puzzle() && guide.is_frozen());
     assert_eq!(guide.poll(&mut session), None);
     crash(&mut session, 1);
@@ -77,7 +70,7 @@ fn time_freezes_before_the_first_move_and_at_each_goal() {
 
 #[test]
 fn time_keeps_running_if_waiting_reaches_the_next_goal() {
-    let (mut guide, mut session) = start_puzzle(PUZZLE);
+    let (mut guide, mut session) = start_lesson(PUZZLE);
     put(&mut session, "name", 3);
     assert_eq!(guide.poll(&mut session), Some(GuideEvent::Unfrozen));
     crash(&mut session, 1);
@@ -88,13 +81,12 @@ fn time_keeps_running_if_waiting_reaches_the_next_goal() {
 
 #[test]
 fn restart_resets_the_move_count_even_after_resume() {
-    let (mut guide, mut session) = start_puzzle(PUZZLE);
+    let (mut guide, mut session) = start_lesson(PUZZLE);
     crash(&mut session, 2);
     session.advance(9_000);
     guide.poll(&mut session);
     let mut session = session.save().replay().unwrap();
     let mut guide = Guide::resume(parse(PUZZLE), 0, &mut session).unwrap();
-    guide.load_extras(PUZZLE, &mut session);
     assert_eq!(guide.move_count(&session), 1);
     assert!(guide.is_frozen(), "a resumed puzzle starts frozen");
     guide.start_again(&mut session);
@@ -111,7 +103,7 @@ fn restart_resets_the_move_count_even_after_resume() {
 
 #[test]
 fn hints_skip_what_is_already_done() {
-    let (mut guide, mut session) = start_puzzle(PUZZLE);
+    let (mut guide, mut session) = start_lesson(PUZZLE);
     assert_eq!(guide.request_hint(&session), HintOutcome::Hint);
     assert_eq!(guide.revealed_hints().len(), 1);
     assert!(!guide.has_hint(&session));
@@ -142,7 +134,7 @@ fn hint_text(guide: &Guide) -> String {
 
 #[test]
 fn help_advises_waiting_if_no_move_is_needed() {
-    let (mut guide, mut session) = start_puzzle(PUZZLE);
+    let (mut guide, mut session) = start_lesson(PUZZLE);
     crash(&mut session, 1);
     guide.poll(&mut session);
     assert_eq!(guide.request_hint(&session), HintOutcome::Hint);
@@ -153,7 +145,7 @@ fn help_advises_waiting_if_no_move_is_needed() {
 
 #[test]
 fn near_miss_text_belongs_to_the_next_goal() {
-    let (mut guide, mut session) = start_puzzle(PUZZLE);
+    let (mut guide, mut session) = start_lesson(PUZZLE);
     let why = |guide: &Guide, session: &Session| {
         guide.near_miss(session).map(|spans| spans[0].text.clone())
     };
@@ -167,7 +159,7 @@ fn near_miss_text_belongs_to_the_next_goal() {
 
 #[test]
 fn flaky_puzzle_gets_a_note_but_no_error() {
-    assert_eq!(find_flaky_puzzles(&parse(PUZZLE), PUZZLE), []);
+    assert_eq!(find_flaky_puzzles(&parse(PUZZLE)), []);
     // The isolated leader steps down after a while, sometimes before a new leader is elected.
     let source = |rest: &str| {
         format!(
@@ -177,17 +169,17 @@ fn flaky_puzzle_gets_a_note_but_no_error() {
     };
     let lucky =
         source("puzzle\ngoal 2 lead\n```\n```quorum\nisolate leader\nwait until 2 lead within 2s");
-    let note = &find_flaky_puzzles(&parse(&lucky), &lucky)[0];
+    let note = &find_flaky_puzzles(&parse(&lucky))[0];
     assert_eq!(note.line, 11);
     assert!(note.message.contains("is unreliable"), "{note}");
     assert!(note.message.ends_with("2 lead"), "{note}");
     assert_eq!(crate::check(&parse(&lucky)), []);
     let task = lucky.replace("```puzzle", "```do");
-    assert_eq!(find_flaky_puzzles(&parse(&task), &task), []);
+    assert_eq!(find_flaky_puzzles(&parse(&task)), []);
     let brief = source(
         "puzzle\ngoal any is candidate\n```\n```quorum\ntime-out follower:1\nwait until any is candidate within 2s",
     );
-    let note = &find_flaky_puzzles(&parse(&brief), &brief)[0];
+    let note = &find_flaky_puzzles(&parse(&brief))[0];
     assert!(note.message.contains("met only briefly"), "{note}");
 }
 
@@ -203,12 +195,15 @@ fn almost_and_unless_lines_are_validated() {
     assert!(errors.contains("must follow a `hint`"));
     assert!(errors_for("almost infra2", "almost infar2").contains("infar2"));
     let other = PUZZLE.replace("That is infra2.", "Esse é o infra2.");
-    assert_eq!(compare_translated_puzzles(PUZZLE, &other), []);
+    assert_eq!(compare_translation(&parse(PUZZLE), &parse(&other)), []);
     for (from, to) in [
         ("almost infra2", "almost infra3"),
         ("joe at any", "ann at any"),
     ] {
         let other = PUZZLE.replace(from, to);
-        assert_eq!(compare_translated_puzzles(PUZZLE, &other)[0].line, 11);
+        assert_eq!(
+            compare_translation(&parse(PUZZLE), &parse(&other))[0].line,
+            11
+        );
     }
 }

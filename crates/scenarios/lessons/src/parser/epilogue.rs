@@ -1,19 +1,22 @@
-//! Step epilogues: the text below a lesson step's script. An epilogue is shown after a task is completed, or while the
-//! simulation plays on after a quiz question has been answered.
+//! Parses a step's epilogue: the text below its script.
 
-use super::markdown::Section;
-use super::parser::step_sections;
-use super::text::Text;
+use super::Parser;
+use crate::markdown::Section;
+use crate::text::Text;
 use std::ops::Range;
 
-/// Returns the epilogue (the text below the script) of each step in a lesson's Markdown source. A step without an
-/// epilogue yields an empty text.
-pub fn step_epilogues(lesson: &str) -> Vec<Text> {
-    let text = |section: Section<'_>| Text {
-        blocks: section.blocks(section.epilogue_range(), &mut |_, _| None),
-        highlight_targets: Vec::new(),
-    };
-    step_sections(lesson).map(text).collect()
+impl Parser<'_> {
+    /// Parses the text below a step's script. Rejects links, since the cluster keeps changing while that text is shown.
+    pub(super) fn parse_epilogue(&mut self, section: &Section<'_>) -> Text {
+        let blocks = section.blocks(section.epilogue_range(), &mut |_, at| {
+            self.report_misplaced_link(at);
+            None
+        });
+        Text {
+            blocks,
+            highlight_targets: Vec::new(),
+        }
+    }
 }
 
 impl Section<'_> {
@@ -58,7 +61,11 @@ mod tests {
         let text = format!("{START}{quiz}{task}## Three\nWords.\n");
         let lesson = Lesson::parse(&text).unwrap();
         assert_eq!(plain_text(&lesson.steps[0].text), "Before.");
-        let after: Vec<String> = step_epilogues(&text).iter().map(plain_text).collect();
+        let after: Vec<String> = lesson
+            .steps
+            .iter()
+            .map(|it| plain_text(&it.epilogue))
+            .collect();
         assert_eq!(after, ["Watch infra1.", "You saw it.", ""]);
     }
 
