@@ -1,7 +1,5 @@
 //! Incident analysis: works out what happened to a real etcd cluster from the server logs of its members.
 //!
-//! This crate is internal. The docs of `quorum` say which items keep working.
-//!
 //! # Pipeline
 //! [`Reader`] takes log files in chunks and extracts etcd's lines: `line_splitter` splits bytes into lines, `envelope`
 //! strips what log collectors added, `log_format` parses each etcd version's format, and `etcd_messages` and
@@ -77,7 +75,7 @@ use evidence::IndexedLogs;
 use log_event::Record;
 use log_format::Level;
 use members::MemberLog;
-use observations::Observations;
+pub use observations::Observations;
 use reader::LogStream;
 use serde::{Deserialize, Serialize};
 use stamp::Timestamp;
@@ -122,9 +120,11 @@ pub struct Incident {
     pub voters: usize,
     /// The name of each input file, and whether it contains etcd log lines.
     pub files: Vec<(String, bool)>,
-    /// The text of the quoted log lines, keyed by `file_index:line_number`. Other keys hold the list of warnings: read it
-    /// with [`sentences::describe_warnings`].
+    /// The text of the quoted log lines, keyed by `file_index:line_number`.
     pub quotes: BTreeMap<String, String>,
+    /// The warnings, and the lines that couldn't be read.
+    #[serde(default = "persistence::missing_observations")]
+    pub observations: Observations,
 }
 
 impl Incident {
@@ -183,7 +183,7 @@ impl Reader {
             from: led.from,
             elected: led.is_election_logged,
         });
-        let mut incident = Incident {
+        Incident {
             lanes: state_timeline::build_lanes(&evidence, &findings),
             votes: state_timeline::collect_votes(&evidence),
             leaderships: reigns.collect(),
@@ -201,9 +201,8 @@ impl Reader {
             quotes: self.collect_quotes(&findings, &observations),
             members: logs.iter().map(|log| log.member.clone()).collect(),
             findings,
-        };
-        incident.set_observations(&observations);
-        incident
+            observations,
+        }
     }
 
     /// Builds `Incident::quotes` from the lines cited by `findings` and `observations`.

@@ -3,7 +3,6 @@
 use super::Incident;
 use super::addresses::{blank_escapes, find_addresses, is_public, regex};
 use super::envelope::unwrap_line;
-use super::observations::QUOTES_KEY;
 use regex_lite::Regex;
 use std::collections::BTreeMap;
 use std::net::IpAddr;
@@ -24,9 +23,7 @@ pub fn mask(incident: &Incident) -> Incident {
     }
     let findings = masked.findings.iter_mut();
     let quoted = findings.flat_map(|finding| finding.kind.quoted_texts_mut());
-    let lines = masked.quotes.iter_mut();
-    let lines = lines.filter_map(|(key, line)| (key != QUOTES_KEY).then_some(line));
-    for text in lines.chain(quoted) {
+    for text in masked.quotes.values_mut().chain(quoted) {
         *text = mask.anonymize_line(text);
     }
     masked
@@ -62,7 +59,7 @@ impl Anonymizer {
                 anonymizer.add(url_host(url), fake_address(index));
             }
         }
-        for (_, line) in incident.quotes.iter().filter(|(key, _)| *key != QUOTES_KEY) {
+        for line in incident.quotes.values() {
             // The host or pod that wrote a line needn't have the name of a member.
             if let Some(host) = unwrap_line(line).source_name {
                 anonymizer.add_other(&host);

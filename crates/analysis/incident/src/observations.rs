@@ -1,6 +1,4 @@
 //! The part of an incident that needs no diagnosis: its warnings, and the lines that couldn't be read.
-//!
-//! Programs construct [`Incident`], so it can't gain a field. The observations are stored as JSON in its `quotes`.
 
 use super::Incident;
 use super::evidence::IndexedLogs;
@@ -14,8 +12,6 @@ use super::warnings::{WarningGroup, group_warnings};
 use quorum_base::SharedSort;
 use serde::{Deserialize, Serialize};
 
-/// The key of the observations in [`Incident::quotes`].
-pub const QUOTES_KEY: &str = "observations";
 /// The maximum number of distinct warnings that an incident lists.
 const MAX_GROUPS: usize = 200;
 
@@ -99,40 +95,10 @@ impl Observations {
 }
 
 impl Incident {
-    pub(crate) fn observations(&self) -> Observations {
-        let stored = self.quotes.get(QUOTES_KEY);
-        let stored = stored.and_then(|json| serde_json::from_str(json).ok());
-        stored.unwrap_or_else(|| self.legacy_observations())
-    }
-
-    pub(crate) fn set_observations(&mut self, observations: &Observations) {
-        let json = serde_json::to_string(observations).unwrap_or_default();
-        self.quotes.insert(QUOTES_KEY.to_owned(), json);
-    }
-
-    /// Reads the unrecognized warnings that earlier releases stored: `0:17×5` is file 0, line 17, logged 5 times.
-    fn legacy_observations(&self) -> Observations {
-        let groups = self.quotes.keys().filter_map(|key| {
-            let (line, times) = key.split_once('×')?;
-            let (file, number) = line.split_once(':')?;
-            let (file, number) = (file.parse().ok()?, number.parse().ok()?);
-            let mut group = WarningGroup::default();
-            (group.line, group.count) = (LineRef { file, number }, times.parse().ok()?);
-            Some(group)
-        });
-        let mut warnings: Vec<WarningGroup> = groups.collect();
-        warnings.shared_sort_by_key(|group| group.line);
-        Observations {
-            warnings,
-            is_serving: true,
-            ..Observations::default()
-        }
-    }
-
     /// Returns the first line and the number of occurrences of each kind of unrecognized warning or error. There are at
     /// most 20 kinds; the occurrences of any others are added to the last.
     pub fn unrecognized_groups(&self) -> Vec<(LineRef, u32)> {
-        let mut observations = self.observations();
+        let mut observations = self.observations.clone();
         observations
             .warnings
             .retain(|group| !group.is_recognized && group.level != Level::Info);

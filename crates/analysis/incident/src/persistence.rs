@@ -1,9 +1,11 @@
 //! Serializes an incident to a file or a shareable link. Both hold the findings and quoted lines, but not the logs.
 
 use super::{Incident, quote_key, stamp::Timestamp};
+use super::{finding::LineRef, observations::Observations, warnings::WarningGroup};
 use base64ct::{Base64UrlUnpadded, Encoding};
 use miniz_oxide::deflate::compress_to_vec;
 use miniz_oxide::inflate::decompress_to_vec_with_limit;
+use quorum_base::SharedSort;
 
 /// The first line of a saved file.
 const FILE_HEADER: &str = "quorum incident 1\n";
@@ -13,6 +15,14 @@ pub const MAX_LINK_CHARS: usize = 16_000;
 const MIN_LINK_WARNINGS: usize = 10;
 /// The limit on a link's decompressed size.
 const MAX_DECOMPRESSED_BYTES: usize = 32 << 20;
+
+/// Returns the observations of a file or link that has none. They don't claim that a member has stopped serving.
+pub(super) fn missing_observations() -> Observations {
+    Observations {
+        is_serving: true,
+        ..Observations::default()
+    }
+}
 
 impl Incident {
     pub fn to_file(&self) -> String {
@@ -27,8 +37,7 @@ impl Incident {
 
     /// Parses the output of [`Incident::to_file`]. Returns `None` if it is corrupt.
     pub fn from_file(text: &str) -> Option<Incident> {
-        let incident: Incident = serde_json::from_str(text.strip_prefix(FILE_HEADER)?).ok()?;
-        incident.is_valid().then_some(incident)
+        Incident::from_json(text.strip_prefix(FILE_HEADER)?.as_bytes())
     }
 
     /// Encodes the incident as compressed base64url for a link. Returns `None` if that exceeds [`MAX_LINK_CHARS`].
@@ -37,10 +46,10 @@ impl Incident {
         let mut short = self.clone();
         short.votes.retain(|vote| !vote.pre);
         short.votes.truncate(100);
-        let mut observations = self.observations();
         loop {
             let text = serde_json::to_vec(&short).ok()?;
             let link = Base64UrlUnpadded::encode_string(&compress_to_vec(&text, 9));
+            let observations = &mut short.observations;
             if link.len() <= MAX_LINK_CHARS || observations.warnings.len() <= MIN_LINK_WARNINGS {
                 return (link.len() <= MAX_LINK_CHARS).then_some(link);
             }
@@ -53,7 +62,6 @@ impl Incident {
                     .map(quote_key),
             );
             short.quotes.retain(|key, _| kept.contains(key));
-            short.set_observations(&observations);
         }
     }
 
@@ -61,8 +69,36 @@ impl Incident {
     pub fn from_link(link: &str) -> Option<Incident> {
         let packed = Base64UrlUnpadded::decode_vec(link).ok()?;
         let text = decompress_to_vec_with_limit(&packed, MAX_DECOMPRESSED_BYTES).ok()?;
-        let incident: Incident = serde_json::from_slice(&text).ok()?;
+        Incident::from_json(&text)
+    }
+
+    fn from_json(json: &[u8]) -> Option<Incident> {
+        let mut incident: Incident = serde_json::from_slice(json).ok()?;
+        incident.migrate_observations();
         incident.is_valid().then_some(incident)
+    }
+
+    /// Moves the observations that earlier releases stored in `quotes` to their field.
+    fn migrate_observations(&mut self) {
+        let json = self.quotes.remove("observations");
+        if let Some(observations) = json.and_then(|json| serde_json::from_str(&json).ok()) {
+            self.observations = observations;
+        }
+        // The oldest form lists only unrecognized warnings: the key `0:17×5` is file 0, line 17, logged 5 times.
+        let counted = self.quotes.extract_if(.., |key, _| key.contains('×'));
+        let groups = counted.filter_map(|(key, _)| {
+            let (line, count) = key.split_once('×')?;
+            let (file, number) = line.split_once(':')?;
+            let (file, number) = (file.parse().ok()?, number.parse().ok()?);
+            Some(WarningGroup {
+                line: LineRef { file, number },
+                count: count.parse().ok()?,
+                ..WarningGroup::default()
+            })
+        });
+        let mut groups: Vec<WarningGroup> = groups.collect();
+        groups.shared_sort_by_key(|group| group.line);
+        self.observations.warnings.extend(groups);
     }
 
     /// Returns whether all member indices and timestamps are in range. Files and links are untrusted input.
@@ -90,7 +126,7 @@ impl Incident {
             times.extend(vote.arrived);
         }
         times.extend(self.lanes.iter().flatten().map(|state| state.from));
-        times.extend(self.observations().times());
+        times.extend(self.observations.times());
         self.lanes.len() == self.members.len()
             && self.span.0 <= self.span.1
             && members.iter().all(|member| *member < self.members.len())

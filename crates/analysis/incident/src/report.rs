@@ -44,7 +44,7 @@ pub fn json_report(incident: &Incident) -> Value {
         value["times"] = times.into();
         value
     });
-    let observations = incident.observations();
+    let observations = &incident.observations;
     let texts = sentences::describe_warnings(incident).entries;
     let groups = observations.warnings.iter().zip(texts);
     let warnings = groups.map(|(group, text)| {
@@ -128,7 +128,6 @@ fn finding_json(incident: &Incident, finding: &Finding) -> Value {
     });
     if finding.from_latest != finding.from {
         value["at_earliest"] = rfc_3339(finding.from).into();
-        // Kept for consumers of older reports.
         value["at_latest"] = rfc_3339(finding.from_latest).into();
     }
     if let Some(earliest) = finding.until_earliest {

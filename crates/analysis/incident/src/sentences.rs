@@ -107,7 +107,7 @@ pub fn log_caveats(incident: &Incident) -> Vec<String> {
             let timeout = format_duration(incident.election_timeout.0);
             remarks.push(tr!("incident.no-timeout", timeout = timeout));
         }
-        let is_local = incident.observations().has_local_times;
+        let is_local = incident.observations.has_local_times;
         remarks.push(
             tr(if is_local {
                 key!("incident.no-zone")
@@ -203,7 +203,7 @@ impl FindingText {
 impl<'a> Describer<'a> {
     fn new(incident: &'a Incident) -> Describer<'a> {
         let (mut from, mut to) = incident.span;
-        for at in incident.observations().times() {
+        for at in incident.observations.times() {
             (from, to) = (from.min(at), to.max(at));
         }
         Describer {

@@ -275,6 +275,10 @@ fn unrecognised_warnings_of_released_files_are_listed() {
         ("0:17×5", String::new()),
     ];
     incident.quotes = quotes.map(|(key, text)| (key.to_owned(), text)).into();
+    let file = incident.to_file();
+    let (without_observations, _) = file.split_once(r#","observations":"#).unwrap();
+    let incident =
+        quorum_incident::Incident::from_file(&format!("{without_observations}}}")).unwrap();
     assert_report(
         &incident,
         &["something new\n      5× · a.log:17"],

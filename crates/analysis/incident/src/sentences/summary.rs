@@ -26,7 +26,7 @@ pub fn summarize(incident: &Incident) -> IncidentSummary {
     let unrecognized = incident.unrecognized_groups();
     let unknown: u64 = unrecognized.iter().map(|(_, n)| u64::from(*n)).sum();
     let mut findings = incident.findings.iter();
-    let observations = incident.observations();
+    let observations = &incident.observations;
     let is_start = |finding: &Finding| {
         finding.kind == FindingKind::ClusterStarted && !finding.is_forced_new_cluster()
     };
@@ -70,7 +70,7 @@ impl Describer<'_> {
             _ if to - from < SECOND => format!("{} UTC", day(from)),
             _ => tr!("incident.seen-span", from = day(from), to = end),
         };
-        let is_local = self.incident.observations().has_local_times;
+        let is_local = self.incident.observations.has_local_times;
         let span = span
             .strip_suffix(" UTC")
             .filter(|_| is_local)
@@ -99,7 +99,7 @@ impl Describer<'_> {
         }
         // A known term means that Raft's lines are present, so the loss of that leader would have been logged too.
         let reigns = incident.leaderships.iter().filter(|reign| reign.term > 0);
-        let observations = incident.observations();
+        let observations = &incident.observations;
         let text = match (&outages.possible[..], reigns.clone().next(), max) {
             _ if let Some(line) = observations.contradiction => {
                 let line = format!("{}:{}", incident.file_name_of(line), line.number);

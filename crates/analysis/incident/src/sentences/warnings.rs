@@ -36,7 +36,7 @@ pub struct WarningText {
 }
 
 pub fn describe_warnings(incident: &Incident) -> WarningList {
-    let (describer, observations) = (Describer::new(incident), incident.observations());
+    let (describer, observations) = (Describer::new(incident), &incident.observations);
 
     let mut entries: Vec<WarningText> = Vec::new();
     for group in &observations.warnings {
