@@ -223,9 +223,11 @@ impl Replayer {
     /// Returns an error if the options or positions are invalid, or if a limit is exceeded.
     pub fn new(saved: Saved) -> Result<Replayer, ReplayError> {
         saved.check()?;
-        let (setup, _) = Setup::split(&saved.branches[0].actions);
-        let mut session = Session::with_setup(saved.options.clone(), saved.seed, setup)?;
-        session.copy_member_names(&saved.branches[0].actions);
+        let session = Session::with_setup_of(
+            saved.options.clone(),
+            saved.seed,
+            &saved.branches[0].actions,
+        )?;
         let total = saved.total_steps();
         let mut replayer = Replayer {
             branch_ids: vec![session.current_branch()],

@@ -99,6 +99,29 @@ impl Session {
         })
     }
 
+    /// Starts a new run at time 0, with the set-up and the member names of the run that has these `actions`.
+    ///
+    /// # Errors
+    /// Returns an error if the options are invalid.
+    #[doc(hidden)]
+    pub fn with_setup_of(
+        options: WorldOptions,
+        seed: u64,
+        actions: &[RecordedAction],
+    ) -> Result<Session, WorldOptionsError> {
+        let (setup, rest) = Setup::split(actions);
+        let mut session = Session::with_setup(options, seed, setup)?;
+        if let Some(RecordedAction {
+            action: action @ Action::NameMembers { .. },
+            ..
+        }) = actions[..actions.len() - rest.len()].last()
+        {
+            // Invalid names leave the default ones.
+            let _ = session.set_up(action.clone());
+        }
+        Ok(session)
+    }
+
     /// Marks the run up to the playhead as the history that has produced a script's given logs. Recordings omit the mark.
     #[doc(hidden)]
     pub fn mark_given_logs_end(&mut self) {
@@ -269,21 +292,6 @@ impl Session {
         }
         self.edits += 1;
         Ok(())
-    }
-
-    /// Gives the members of a new session the names that they have in the run with these `actions`. A [`Setup`] doesn't
-    /// include them.
-    #[doc(hidden)]
-    pub fn copy_member_names(&mut self, actions: &[RecordedAction]) {
-        let setup = &actions[..actions.len() - Setup::split(actions).1.len()];
-        if let Some(RecordedAction {
-            action: action @ Action::NameMembers { .. },
-            ..
-        }) = setup.last()
-        {
-            // This fails only if the session isn't new, and then leaves it unchanged.
-            let _ = self.set_up(action.clone());
-        }
     }
 
     fn set_up(&mut self, action: Action) -> Result<(), ActionError> {

@@ -73,8 +73,8 @@ impl RuleOffRun {
         let recording = original.recording().truncated_to(stop);
         let mut options = recording.options.clone();
         options.raft.rules = options.raft.rules.without(rule);
-        let mut session = Session::with_setup(options, recording.seed, recording.setup()).ok()?;
-        session.copy_member_names(&recording.actions);
+        let mut session =
+            Session::with_setup_of(options, recording.seed, &recording.actions).ok()?;
         for RecordedAction { step, time, action } in recording.actions_after_setup().iter().cloned()
         {
             let step = step - 1;

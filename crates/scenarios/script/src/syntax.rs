@@ -27,30 +27,42 @@ pub struct Script {
 impl Script {
     /// Returns the etcd version that the initial `start` statement selects.
     pub fn etcd_version(&self) -> EtcdVersion {
-        match self.statements.first().map(|statement| &statement.kind) {
-            Some(StatementKind::EtcdVersion(version)) => *version,
-            _ => EtcdVersion::default(),
-        }
+        self.setup().etcd_version
     }
 
     /// Returns the names that the initial `start` statement gives the members, or an empty list if it has no `named`.
     pub fn member_names(&self) -> &[String] {
-        for statement in &self.statements {
-            match &statement.kind {
-                StatementKind::EtcdVersion(_) | StatementKind::PaperPreset => {}
-                StatementKind::MemberNames(names) => return names,
-                _ => break,
-            }
-        }
-        &[]
+        let names = self.setup_statements().find_map(|kind| match kind {
+            StatementKind::MemberNames(names) => Some(&names[..]),
+            _ => None,
+        });
+        names.unwrap_or_default()
     }
 
     /// Returns the etcd version and the preset that the initial `start` statement selects.
     pub fn setup(&self) -> Setup {
-        let mut kinds = self.statements.iter().map(|statement| &statement.kind);
-        let first = kinds.find(|kind| !matches!(kind, StatementKind::EtcdVersion(_)));
-        Setup::new(self.etcd_version())
-            .with_paper_preset(matches!(first, Some(StatementKind::PaperPreset)))
+        self.setup_statements()
+            .fold(Setup::default(), |mut setup, kind| {
+                match kind {
+                    StatementKind::EtcdVersion(version) => setup.etcd_version = *version,
+                    StatementKind::PaperPreset => setup.uses_paper_preset = true,
+                    _ => {}
+                }
+                setup
+            })
+    }
+
+    /// Returns the statements that hold the set-up of the initial `start`.
+    fn setup_statements(&self) -> impl Iterator<Item = &StatementKind> {
+        let kinds = self.statements.iter().map(|statement| &statement.kind);
+        kinds.take_while(|kind| {
+            matches!(
+                kind,
+                StatementKind::EtcdVersion(_)
+                    | StatementKind::PaperPreset
+                    | StatementKind::MemberNames(_)
+            )
+        })
     }
 
     /// Returns whether any condition in the script uses the `safe` predicate, as in `expect not safe`. Such a script

@@ -245,10 +245,7 @@ impl WhatIf {
         let (options, seed) = &self.settings_by_side[side];
         let is_same = (seed_offset, side) == (0, 0);
         let seed = seed.wrapping_add(seed_offset);
-        let mut replay =
-            ScheduleReplay::new(options.clone(), seed, self.recording.setup(), is_same)?;
-        replay.copy_member_names(&self.recording);
-        Some(replay)
+        ScheduleReplay::new(options.clone(), seed, &self.recording.actions, is_same)
     }
 
     /// Returns whether both runs have finished for the first seed. Web Workers can then take over the remaining seeds.

@@ -5,7 +5,7 @@ use super::metrics::{MessageCounter, RunMetrics};
 use quorum_cluster::{Action, ActionError, Packet, TraceEventKind, WorldOptions};
 use quorum_raft::NodeId;
 use quorum_sim::SimTime;
-use quorum_timeline::{MarkerKind, MemberStatus, RecordedAction, Recording, Session, Setup};
+use quorum_timeline::{MarkerKind, MemberStatus, RecordedAction, Session};
 
 /// The timed actions of a simulation run, and the time at which the run ended.
 #[derive(Debug)]
@@ -85,11 +85,11 @@ impl ScheduleReplay {
     pub fn new(
         options: WorldOptions,
         seed: u64,
-        setup: Setup,
+        original_actions: &[RecordedAction],
         is_original: bool,
     ) -> Option<ScheduleReplay> {
         Some(ScheduleReplay {
-            session: Session::with_setup(options, seed, setup).ok()?,
+            session: Session::with_setup_of(options, seed, original_actions).ok()?,
             has_original_settings: is_original,
             member_map: MemberMap::default(),
             next_action: 0,
@@ -98,11 +98,6 @@ impl ScheduleReplay {
             message_counter: MessageCounter::default(),
             counted_events: 0,
         })
-    }
-
-    /// Gives the members of a new replay the names that they have in `recording`.
-    pub(super) fn copy_member_names(&mut self, recording: &Recording) {
-        self.session.copy_member_names(&recording.actions);
     }
 
     /// Simulates at most `steps` steps. Returns whether the replay has finished.
@@ -225,8 +220,8 @@ mod tests {
         session.act(Action::Crash { member: leader }).unwrap();
         session.advance(2_345_678);
         let schedule = ActionSchedule::from_session(&session);
-        let (options, setup) = (session.options().clone(), session.setup());
-        let mut replay = ScheduleReplay::new(options, session.seed(), setup, true).unwrap();
+        let (options, setup) = (session.options().clone(), session.recording().actions);
+        let mut replay = ScheduleReplay::new(options, session.seed(), &setup, true).unwrap();
         while !replay.advance(&schedule, 100) {}
         assert_eq!(replay.session.trace_hash(), session.trace_hash());
         let finished = replay.finish();

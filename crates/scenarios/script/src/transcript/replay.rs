@@ -269,10 +269,12 @@ fn leadership(world: &World) -> Option<(NodeId, Term)> {
 
 /// Returns the session of `recording` at time 0.
 pub(super) fn initial_session(recording: &Recording) -> Result<Session, TranscriptError> {
-    let session = Session::with_setup(recording.options.clone(), recording.seed, recording.setup());
-    let mut session = session.map_err(|_| TranscriptError::Differs)?;
-    session.copy_member_names(&recording.actions);
-    Ok(session)
+    Session::with_setup_of(
+        recording.options.clone(),
+        recording.seed,
+        &recording.actions,
+    )
+    .map_err(|_| TranscriptError::Differs)
 }
 
 /// Runs one event that precedes `action`, or else advances the clock to it. Returns whether the action is due.

@@ -41,7 +41,7 @@ impl StepEnd {
     }
 
     /// Like [`StepEnd::after_requests`], but also waits for the commands from `first_command` on. A command such as `add`
-    /// connects before it sends a request. In an earlier step, that wait would change the timing on which released blocks rely.
+    /// connects before it sends a request.
     pub(crate) fn after_last_step(
         session: &Session,
         awaited: Option<OperationId>,
