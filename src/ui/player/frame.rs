@@ -3,6 +3,7 @@
 use crate::ui::scheduler::{Shared, SharedList};
 use quorum_raft::{Index, NodeId};
 use quorum_sim::SimTime;
+use quorum_view::replication::ReplicationView;
 use quorum_view::{
     ClientView, FlightView, Frame, LinkView, LogRow, LossView, MemberView, Names, RecentEvent,
     TextSpan, TimedFaultView, Vitals,
@@ -28,6 +29,7 @@ pub struct SharedFrame {
     pub lost_messages: SharedList<LossView>,
     pub clients: SharedList<ClientView>,
     pub status_line: Shared<Vec<TextSpan>>,
+    pub replication: Shared<ReplicationView>,
     /// The first and last index shown in the table of the members' Raft logs.
     pub log_range: (Index, Index),
     /// The index of the last log entry that can no longer be lost.
@@ -37,12 +39,6 @@ pub struct SharedFrame {
 }
 
 impl SharedFrame {
-    pub fn new(frame: Frame) -> SharedFrame {
-        let mut shared = SharedFrame::default();
-        shared.update_from(frame);
-        shared
-    }
-
     /// Updates `self` from `frame`. Unchanged parts keep their allocation, so their components don't re-render.
     pub fn update_from(&mut self, frame: Frame) {
         self.time = frame.time;
@@ -61,6 +57,7 @@ impl SharedFrame {
         Shared::reconcile_list(&mut self.lost_messages, frame.losses, |l| l.flight.id);
         Shared::reconcile_list(&mut self.clients, frame.clients, |c| c.id);
         self.status_line.set_if_changed(frame.status_line);
+        self.replication.set_if_changed(frame.replication);
         self.log_range = (frame.log.first, frame.log.last);
         self.certain_index = frame.log.certain;
         Shared::reconcile_list(&mut self.log_rows, frame.log.rows, |r| r.member);

@@ -6,20 +6,16 @@ use quorum_view::commands::CommandTarget;
 use quorum_view::kubernetes::{KubernetesView, kubernetes_view};
 use quorum_view::narrator::{Narration, narrate_with};
 use quorum_view::playground;
-use quorum_view::replication::{self, ReplicationView, ShownKey, ValueLabeller};
+use quorum_view::replication::{self, ShownKey, ValueLabeller};
 use quorum_view::request_form::RequestRow;
 use quorum_view::stage::LookAhead;
 use quorum_view::{Frame, WriteAvailability};
-
-/// The store revision up to which each member's keys are counted, which takes too long for a large store.
-const MAX_COUNTED_REVISION: u64 = 1_000;
 
 #[derive(Default)]
 pub(super) struct ViewModels {
     frame: SharedFrame,
     side_panel_frame: SharedFrame,
     kubernetes: Option<Shared<KubernetesView>>,
-    key_replication: Shared<ReplicationView>,
     latest_requests: Shared<Vec<RequestRow>>,
     narration: Narration,
     highlights: Shared<Highlights>,
@@ -47,11 +43,6 @@ impl Player {
     /// Returns the view model of the Kubernetes demo, if the run has one.
     pub fn kubernetes(&self) -> &Option<Shared<KubernetesView>> {
         &self.models.kubernetes
-    }
-
-    /// Returns each member's value of the key on the stage, and the replication progress.
-    pub fn key_replication(&self) -> &Shared<ReplicationView> {
-        &self.models.key_replication
     }
 
     /// Returns each client's latest request, unless that belongs to the setup.
@@ -124,10 +115,7 @@ impl Player {
             .filter(|_| self.playback.is_playing);
         self.models.refresh_counters[RefreshFrequency::EveryFrame as usize] += 1;
         if let Some(incident) = &self.incident {
-            let frame = incident.frame();
-            let replication = ReplicationView::from_incident(&frame);
-            self.models.key_replication.set_if_changed(replication);
-            self.models.frame.update_from(frame);
+            self.models.frame.update_from(incident.frame());
             self.models.kubernetes = None;
             return self.refresh_selection();
         }
@@ -139,7 +127,7 @@ impl Player {
         self.refresh_selection();
     }
 
-    /// Builds the view model at the playhead, and updates `key_replication` and `predicted_events`. If a
+    /// Builds the view model at the playhead, and updates `predicted_events`. If a
     /// network message carries a value for the etcd key shown in the cluster diagram, it is labelled with that value.
     fn build_frame(&mut self, ahead_us: u64) -> Frame {
         let session = &self.session;
@@ -160,15 +148,15 @@ impl Player {
         if let Some(filter) = &self.status_filter {
             filter(&mut self.models.narration);
         }
-        let mut frame = labelling.build_narrated_frame(session, &self.models.narration);
-        let mut state = ReplicationView::new(session, key, &mut self.models.replication_cache);
-        if frame.vitals.revision <= MAX_COUNTED_REVISION {
-            state.count_other_keys(session, &self.models.replication_cache);
-        }
+        let mut frame = labelling.build_narrated_frame(
+            session,
+            &self.models.narration,
+            &mut self.models.replication_cache,
+        );
         let usual_key = script
             .and_then(|it| it.only_key.as_deref())
             .unwrap_or(playground::KEY);
-        replication::show_values(&mut frame, usual_key, &state.overwritten);
+        replication::show_values(&mut frame, usual_key);
         let latest = frame.clients.iter().filter_map(|it| {
             RequestRow::latest_of(
                 session,
@@ -178,7 +166,6 @@ impl Player {
         });
         let latest = latest.filter(|it| self.shows_request(it)).collect();
         self.models.latest_requests.set_if_changed(latest);
-        self.models.key_replication.set_if_changed(state);
         self.models.predicted_events = match ahead_us {
             0 => LookAhead::default(),
             us => labelling.labelled_look_ahead(session, us),

@@ -12,7 +12,7 @@ use yew::prelude::*;
 pub(super) fn glossary_page(content: &SiteContent) -> PageDraft {
     let lessons: Vec<&LessonDocument> = content.lessons().collect();
     let parsed: Vec<_> = lessons.iter().map(|it| it.lesson()).collect();
-let introductions = introductions(&parsed);
+    let introductions = introductions(&parsed);
     let mut sorted: Vec<(String, &Term)> =
         terms().iter().map(|item| (sort_key(item), item)).collect();
     sorted.sort_by(|(a, _), (b, _)| a.cmp(b));

@@ -43,7 +43,7 @@ fn opening_paragraph(lesson: &Lesson) -> Option<String> {
 fn view_main(document: &LessonDocument, group: String, next: Option<&LessonDocument>) -> Html {
     let lesson = document.lesson();
     let conclusions = lesson.steps.iter().map(|step| {
- let epilogue = &step.epilogue;
+        let epilogue = &step.epilogue;
         let moral = step.moral().map(|moral| {
             html! { <p>{view_spans(&moral.rule)}{" "}{view_spans(&moral.safety_property)}</p> }
         });

@@ -3,8 +3,6 @@
 //! A history is a sequence of events, each of which is the invocation or the completion of an operation by a client
 //! process. [`read`] parses a text in any supported [`Format`] into a [`History`]. [`report()`] runs the linearizability
 //! checker of `quorum-check` on the history and formats the result. `docs/history.md` describes the formats.
-//!
-//! This crate is internal. The docs of `quorum` say which items keep working.
 
 mod edn;
 mod edn_nesting;

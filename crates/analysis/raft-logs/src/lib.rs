@@ -1,7 +1,5 @@
 //! Answers for a picture of Raft logs: whether it is possible, who can be elected, and which entries survive.
 //!
-//! This crate is internal. The docs of `quorum` say which items keep working.
-//!
 //! | module | job |
 //! |---|---|
 //! | `input` | parses typed or pasted logs |

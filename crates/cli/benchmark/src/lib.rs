@@ -9,8 +9,6 @@
 //!
 //! `CoreLoad` and `WorldLoad` keep a fixed number of writes in flight at the leader. With one write, each round trip
 //! waits for the previous one; with 64, replication is pipelined.
-//!
-//! This crate is internal. The docs of `quorum` say which items keep working.
 
 mod core;
 mod session;

@@ -1,7 +1,5 @@
 //! The `quorum-headless` CLI: Quorum without a browser.
 //!
-//! This crate is internal. The docs of `quorum` say which items keep working.
-//!
 //! The binary is a thin wrapper around [`execute`], which takes its streams as arguments so that tests need no
 //! subprocess. Results go to `out` and diagnostics to `err`.
 //!

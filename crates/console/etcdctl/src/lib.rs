@@ -1,8 +1,6 @@
 //! A simulated shell with `etcdctl`, `etcdutl`, `etcd` and a minimal `kubectl`. It turns command lines into cluster
 //! requests, and responses into text.
 //!
-//! This crate is internal. The docs of `quorum` say which items keep working.
-//!
 //! The crate does no I/O and has no clock. [`Shell`] takes lines of input. A command that contacts the cluster becomes
 //! a [`Process`], which describes its requests as [`Program`](quorum_cluster::Program)s. The caller runs these in the
 //! simulation and passes the resulting events back to the `Process`. Messages, their order and exit codes match the

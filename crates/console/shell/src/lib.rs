@@ -1,7 +1,5 @@
 //! The parts of the console's shell that have nothing to do with etcd: the [`grammar`] of `sh`, and text [`filter`]s
 //! such as `grep`, `sed` and `awk`. The `quorum-etcdctl` crate expands the parsed commands and runs them.
-//!
-//! This crate is internal: it is `#[doc(hidden)]`, the `quorum` crate doesn't re-export it, and anything may change.
 
 pub mod escapes;
 pub mod filter;

@@ -1,9 +1,8 @@
 //! Stable error messages for the trace events that record a rejected action
 //! ([`TraceEventKind::Refused`](super::TraceEventKind::Refused)).
 //!
-//! Quorum is used in teaching, where students submit a hash of their simulation run's trace. The trace includes these
-//! messages, so rewording one would invalidate the submitted hashes. The trace therefore keeps the wording of the first
-//! release. Before you reword an [`ActionError`], add its current text here.
+//! A stored run has the same trace hash in every release, and the trace includes these messages. Before you reword an
+//! [`ActionError`], add its current text here.
 
 use super::action_error::ActionError;
 use quorum_base::{Localize, Phrase};

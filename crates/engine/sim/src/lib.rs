@@ -6,8 +6,6 @@
 //!
 //! All randomness comes from seeded generators, with a separate stream for each link and each disk ([`rng_stream`]).
 //! Probabilities are integers in parts per million.
-//!
-//! This crate is internal. The docs of `quorum` say which items keep working.
 
 mod clock;
 mod disk;

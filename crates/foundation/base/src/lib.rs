@@ -5,8 +5,6 @@
 //! - Text: [`decode_text`], [`pasted`], [`escape_markup`], [`quote()`] and [`calendar`].
 //! - Localization: [`Phrase`] and [`Localize`].
 //! - Replaying simulation runs that older versions saved: [`Behaviour`].
-//!
-//! This crate is internal. The docs of `quorum` say which items keep working.
 
 mod behaviour;
 pub mod calendar;

@@ -1,7 +1,5 @@
 //! Internationalization (i18n): the message catalogues of all UI strings, and the `tr!` macro that translates them.
 //!
-//! This crate is internal. The docs of `quorum` say which items keep working.
-//!
 //! A catalogue is a text file, such as `en.txt`, with one `key = message` line per string. Placeholders are in braces
 //! (`{member}`), and lines that start with `#` are comments. `key!` and `tr!` check keys at compile time.
 //!

@@ -2,8 +2,6 @@
 //!
 //! `responses`, `students` and `link_scanner` find the students and their links in pasted text, `gradebook` grades the links against an
 //! `assignment`, `table` arranges the results by student and task, and `tsv` exports them to a spreadsheet.
-//!
-//! This crate is internal. The docs of `quorum` say which items keep working.
 
 mod assignment;
 mod gradebook;

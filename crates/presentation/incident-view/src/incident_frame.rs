@@ -45,6 +45,7 @@ pub fn frame(drawn: &IncidentViewModel, now: SimTime) -> Frame {
     let largest = groups.iter().map(Vec::len).max().unwrap_or(0);
     let (messages, losses) = flights_and_losses(drawn, at);
     Frame {
+        replication: quorum_view::replication::ReplicationView::from_incident(&members),
         sides: groups.clone(),
         time: now,
         step: now.0,

@@ -4,8 +4,6 @@
 //! Incidents are drawn by the same components as simulation runs: the timeline and the sequence diagram from a
 //! [`RunSummary`], the stage (cluster diagram) from a [`Frame`](quorum_view::Frame). This crate builds both from the
 //! logs. A [`SimTime`] here counts microseconds from the last midnight before the first log line.
-//!
-//! This crate is internal. The docs of `quorum` say which items keep working.
 
 mod axis;
 mod incident_frame;

@@ -1,7 +1,5 @@
 //! View models for lessons and FAQ pages: the text of a step, the lesson timeline, the key table, the FAQ animations,
 //! a student's saved work, and lints for FAQ entries and glossary terms. `quorum::view` re-exports this crate as `lesson`.
-//!
-//! This crate is internal. The docs of `quorum` say which items keep working.
 
 mod animation;
 mod faq_lints;

@@ -1,7 +1,5 @@
 //! View models for the UI: frames, table rows, text, labels and geometry, all as plain data.
 //!
-//! This crate is internal. The docs of `quorum` say which items keep working.
-//!
 //! A [`Scene`] is anything with a time axis that can be drawn, such as a simulation run. Its [`Frame`] has all the data
 //! needed to draw one moment. Data for a single UI panel is in the module named after that panel. Terminology follows
 //! the Raft paper and etcd.
@@ -42,6 +40,7 @@ pub use text::{recovery, rules, text_layout, wording};
 // The labeller builds a whole frame, so it is in a later layer than the rest.
 pub mod replication {
     pub use crate::diagrams::replication::*;
+    pub use crate::model::replication::*;
     pub use crate::scenes::message_labels::ValueLabeller;
 }
 

@@ -72,7 +72,11 @@ fn look_ahead_predicts_messages_without_moving_session() {
         assert!(session.step() && session.now().0 <= SECOND);
         let labeller = quorum_view::replication::ValueLabeller::new("name", true);
         let sent = labeller
-            .build_narrated_frame(&session, &quorum_view::narrator::narrate(&session))
+            .build_narrated_frame(
+                &session,
+                &quorum_view::narrator::narrate(&session),
+                &mut Default::default(),
+            )
             .messages;
         while next.is_some_and(|next| sent.contains(next)) {
             next = coming.next();

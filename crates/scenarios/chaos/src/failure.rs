@@ -12,8 +12,6 @@ use std::mem::discriminant;
 pub(super) const MAX_ELECTION_TIMEOUTS: u64 = 20;
 
 /// The reason that a chaos run failed.
-///
-/// Later versions may add variants, so match it with a `_` arm.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub enum Failure {
     /// A checker found a violation of a safety property.

@@ -13,8 +13,6 @@
 //! actions, fewer members and less time.
 //!
 //! On native targets, [`Campaign`] runs many seeds in parallel.
-//!
-//! This crate is internal. The docs of `quorum` say which items keep working.
 
 #[cfg(not(target_arch = "wasm32"))]
 mod campaign;

@@ -4,8 +4,6 @@ use std::fmt;
 use std::str::FromStr;
 
 /// A named set of fault kinds to inject in a chaos run.
-///
-/// Later versions may add variants, so match it with a `_` arm.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Debug)]
 pub enum Profile {
     /// Client traffic only, without faults.

@@ -5,8 +5,6 @@ use quorum_raft::Index;
 use quorum_script::{Members, Target};
 
 /// A UI panel or diagram element that a lesson can open or highlight. Each variant's docs start with its keyword.
-///
-/// Later versions may add variants, so match it with a `_` arm.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug)]
 pub enum UiPart {
     /// `write`: the form that writes and reads keys.
@@ -42,8 +40,6 @@ pub enum UiPart {
 
 /// An unresolved highlight target in a lesson's text. Names such as `leader` are resolved against the cluster's state
 /// at the moment that the text describes.
-///
-/// Later versions may add variants, so match it with a `_` arm.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub enum HighlightTarget {
     /// One or more members, selected as in a script: `infra1`, `leader`.

@@ -1,7 +1,5 @@
 //! Interactive lessons about an etcd cluster. In each step the student reads, predicts, watches or tries something.
 //!
-//! This crate is internal. The docs of `quorum` say which items keep working.
-//!
 //! A lesson is one Markdown file per language, with embedded scripts that drive a simulation run (see
 //! `docs/lessons.md`). This crate parses, plays, lints and grades lessons. It needs neither a browser nor a clock.
 //!

@@ -43,9 +43,6 @@ entry_points! { controls {
     fn view_figure(page: &Page, has_question: bool) -> Html { views::figures::view_figure(page, has_question) }
     fn view_quorum_buttons(player: &Player, on_select: &Callback<usize>) -> Html { tools::figures::view_quorum_buttons(player, on_select) }
     fn figure_caption(player: &Player) -> Option<&'static str> { quorum_view::scenarios::figure_caption(&player.session) }
-    fn view_still_logs(state: &tools::log::State, player: &Player, size: (f64, f64), has_question: bool) -> Html {
-        tools::log::enlarged::view_still(state, player, size, has_question)
-    }
 }}
 
 entry_points! { lesson {

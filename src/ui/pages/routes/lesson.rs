@@ -207,7 +207,7 @@ impl Route for LessonRoute {
 
     /// Shows the lesson's key before its first request, which the run doesn't have yet.
     fn after_refresh(&self, page: &mut Page) {
-        if page.player.key_replication().key.is_empty()
+        if page.player.frame().replication.key.is_empty()
             && page.tools.lesson.is_active()
             && let Some(key) = page.tools.lesson.upcoming_key()
         {

@@ -231,7 +231,7 @@ fn status_line_names_no_other_key_than_the_members_show() {
     page.run_command("etcdctl member list");
     page.advance(2_000_000);
     assert_eq!(
-        page.player.key_replication().key,
+        page.player.frame().replication.key,
         "/registry/pods/default/web"
     );
     let status = page.text(".say");

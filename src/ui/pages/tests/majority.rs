@@ -158,7 +158,7 @@ fn members_show_the_key_that_was_last_written_or_selected() {
     page.send_request(ClientCommand::Delete, "city", "", leader);
     page.advance(200_000);
     page.apply_action(Action::Crash { member: NodeId(1) });
-    assert_eq!(page.player.key_replication().key, "city");
+    assert_eq!(page.player.frame().replication.key, "city");
     // The crashed member has applied the delete too.
     assert_eq!(page.applied_values(), ["–"; 3]);
 }
@@ -170,7 +170,7 @@ fn members_follow_a_workload_until_the_user_writes() {
     assert_eq!(numbers, ["1", "2", "3", "4", "5"]);
     page.apply_action(set_load(100));
     page.advance(500_000);
-    assert!(page.player.key_replication().key.starts_with("load/"));
+    assert!(page.player.frame().replication.key.starts_with("load/"));
 }
 
 #[test]

@@ -367,7 +367,7 @@ fn open_quiz_offers_only_a_still_without_the_status_line() {
         ["Animation", "Storyboard"]
     );
     assert!(tab.dom().has(".image-drawing .stage") && !tab.dom().has(".frame-status"));
-    let has_count = !tab.player.key_replication().quorum_meters.is_empty();
+    let has_count = !tab.player.frame().replication.quorum_meters.is_empty();
     assert!(has_count && !tab.dom().has(".image-drawing .meter"));
     let (alt, _, link) = tab.copy_markdown();
     assert!(

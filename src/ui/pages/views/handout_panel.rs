@@ -61,7 +61,7 @@ fn picture_height(view: BlockView, player: &Player, handout: &Handout) -> f64 {
     let usage = &handout.usage;
     let members = usage.most_members as f64;
     let clients = (usage.clients.len() + usage.other_clients.len()) as f64;
-    let sides = player.key_replication().partition_sides.len() as f64;
+    let sides = player.frame().replication.partition_sides.len() as f64;
     match view {
         BlockView::Logs => (members * 44.0 + sides * 22.0 + 90.0).min(620.0),
         BlockView::States => (members * 12.0 + 334.0).min(520.0),

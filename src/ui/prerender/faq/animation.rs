@@ -27,7 +27,6 @@ pub(super) async fn to_json(question: &FaqQuestion, steps: &[Step]) -> String {
                 KeyframeContent::Message(message) => {
                     json!({ "ms": frame.at_ms, "message": message_json(message, &layout, &mut parts).await })
                 }
-                _ => continue,
             });
         }
         scenes.push(json!({ "ms": scene_duration_ms(scene, step), "keyframes": keyframes }));

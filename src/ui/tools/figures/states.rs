@@ -73,7 +73,7 @@ impl Drawing<'_> {
         let states = StatesView::new(
             &player.session,
             &members,
-            player.key_replication(),
+            &player.frame().replication,
             viewport,
         );
         let content = html! {

@@ -98,7 +98,8 @@ pub fn view(player: &Player, surroundings: MatrixFrame) -> Html {
         _ => Index(0),
     };
     let overwritten = player
-        .key_replication()
+        .frame()
+        .replication
         .overwritten
         .iter()
         .filter(|_| !has_load);

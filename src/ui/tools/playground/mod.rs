@@ -123,7 +123,7 @@ impl State {
         if self.clients_revision.replace(revision) == Some(revision) {
             return;
         }
-        let (replication, session) = (player.key_replication(), &player.session);
+        let (replication, session) = (&player.frame().replication, &player.session);
         self.tour_prompt = self.tour.as_mut().map(|tour| {
             let writes: Vec<WriteView> = requests
                 .iter()

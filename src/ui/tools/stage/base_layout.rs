@@ -100,7 +100,7 @@ impl LayoutInputs {
         let members = frame.member_ids.iter();
         let rest = members.filter(|id| sides.iter().all(|side| !side.contains(id)));
         sides.insert(0, rest.copied().collect());
-        if !props.replication_status.partition_sides.is_empty() {
+        if !props.frame.replication.partition_sides.is_empty() {
             sides = frame.partition_groups.to_vec();
         }
         if let Some(draft) = props.draft_sides() {

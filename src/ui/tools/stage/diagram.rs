@@ -212,7 +212,7 @@ impl StageDiagram {
         // Even a finished meter shows the quorum, which may be a quiz answer. A single member has nothing to
         // count. A split vote stays, because it is what the quiz starts from.
         let is_split_vote =
-            matches!(&props.replication_status.quorum_meters[..], [meter] if meter.is_split_vote());
+            matches!(&props.frame.replication.quorum_meters[..], [meter] if meter.is_split_vote());
         if props.hides_spoilers && !is_split_vote
             || props.draft_sides().is_some()
             || props.frame.member_ids.len() == 1
@@ -220,7 +220,7 @@ impl StageDiagram {
             self.quorum_meters = MetersByPartitionSide::default();
         } else {
             self.quorum_meters.refresh(
-                &props.replication_status.quorum_meters,
+                &props.frame.replication.quorum_meters,
                 &positions.partition_layout,
             );
         }
@@ -278,7 +278,7 @@ impl StageDiagram {
     /// Renders everything below the messages, from back to front.
     fn view_backdrop(&self, ctx: &Context<Self>, positions: &Shared<Positions>) -> Html {
         let (props, link) = (ctx.props(), ctx.link());
-        let heartbeat_links = props.replication_status.heartbeat_links.clone();
+        let heartbeat_links = props.frame.replication.heartbeat_links.clone();
         let links = LinksProps {
             positions: positions.clone(),
             selected: Some(props.selection.target).filter(|it| props.marks(*it)),
@@ -310,7 +310,7 @@ impl StageDiagram {
         html! {
             <>
                 {partition_sides::view_labels(positions, tinted_sides(props), &props.sides_and_letters())}
-                {view_etcd_key_caption(&props.replication_status.key, positions)}
+                {view_etcd_key_caption(&props.frame.replication.key, positions)}
                 <g>{for self.meter_props(props, positions).map(|(region, card)| keyed_memo(region as u64, card))}</g>
                 <g onpointerdown={link.callback(DiagramMessage::PointerDown)} onpointermove={link.callback(DiagramMessage::PointerMove)}
                     onpointercancel={link.callback(|_| DiagramMessage::CancelGesture)}
@@ -372,7 +372,7 @@ fn tinted_sides(props: &StageProps) -> &[PartitionSide] {
     if props.hides_spoilers || props.draft_sides().is_some() {
         &[]
     } else {
-        &props.replication_status.partition_sides
+        &props.frame.replication.partition_sides
     }
 }
 
@@ -397,7 +397,7 @@ fn view_etcd_key_caption(key: &str, positions: &Positions) -> Html {
 }
 
 fn view_members(props: &StageProps, positions: &Shared<Positions>) -> Html {
-    let (members, replication) = (&props.frame.members, &props.replication_status);
+    let (members, replication) = (&props.frame.members, &props.frame.replication);
     let values = || {
         members
             .iter()

@@ -120,7 +120,8 @@ impl MessageLayer {
         let layout = &positions.member_layout;
         let has_unapplied_write = |id| {
             props
-                .replication_status
+                .frame
+                .replication
                 .member_value(id)
                 .is_some_and(|it| it.unapplied.is_some())
         };

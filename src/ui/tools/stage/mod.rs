@@ -40,7 +40,6 @@ use quorum_view::ClientView;
 use quorum_view::commands::{CommandTarget, move_member_action};
 use quorum_view::kubernetes::KubernetesView;
 use quorum_view::playground::CLIENT_IDS;
-use quorum_view::replication::ReplicationView;
 use quorum_view::request_form::RequestRow;
 use quorum_view::stage::geometry::format_coord;
 use quorum_view::stage::partition_lines::groups_after_drag;
@@ -129,7 +128,6 @@ pub struct StageProps {
     pub error: Option<String>,
     /// The stage's width and height in pixels, or `None` to fill its container.
     pub fixed_size: Option<(f64, f64)>,
-    pub(crate) replication_status: Shared<ReplicationView>,
     /// Whether to hide clues to a quiz answer: vote and acknowledgement counts, quorum colours and *stale* badges.
     pub(crate) hides_spoilers: bool,
     /// Whether heartbeats are too frequent to draw individually, so that their links glow instead.
@@ -321,7 +319,6 @@ fn base_props(player: &Player, policy: &Policy) -> StageProps {
         shows_roles: policy.shows_roles,
         error: None,
         fixed_size: None,
-        replication_status: player.key_replication().clone(),
         hides_spoilers: false,
         has_fast_heartbeats: shown_rate > MAX_HEARTBEAT_DRAW_RATE && player.incident.is_none(),
         paused_at: (rate == 0.0).then(|| player.scene().position().time),

@@ -35,7 +35,7 @@ fn member_changes(state: &ClusterState, frame: &Frame) -> Vec<Change> {
     let members: Vec<(u64, FaqMember)> = started.chain(unstarted).collect();
     let mut removed: Vec<u64> = state.members.keys().copied().collect();
     removed.retain(|id| members.iter().all(|(other, _)| other != id));
-    // Released `story.txt` files have this order.
+    // The format of `story.txt` orders them as text.
     removed.sort_by_key(u64::to_string);
     members
         .into_iter()

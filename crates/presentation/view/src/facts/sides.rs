@@ -3,36 +3,10 @@
 use crate::facts::reachability::{active_nodes, could_lead, has_standard_quorums, is_quorum};
 use crate::facts::readiness::will_commit_writes;
 use crate::model::members::is_running_unpaused;
+use crate::model::replication::{PartitionSide, SideState};
 use quorum_cluster::World;
 use quorum_raft::{NodeId, Role};
 use quorum_words::{key, tr};
-
-/// One side of a network partition: members that can reach each other but no other member.
-#[derive(Clone, PartialEq, Eq, Debug)]
-pub struct PartitionSide {
-    pub members: Vec<NodeId>,
-    /// Whether the side's running voters form a quorum and can connect to each other.
-    pub has_quorum: bool,
-    /// The number of voters on this side. `running_voters` counts those that are neither down nor paused.
-    pub voter_count: usize,
-    pub running_voters: usize,
-    /// The number of voters in the cluster.
-    pub total_voters: usize,
-    pub state: SideState,
-}
-
-/// The ability of one side of a partition to commit writes.
-#[derive(Clone, Copy, PartialEq, Eq, Debug)]
-pub enum SideState {
-    /// A write that is sent to this side now commits without an election.
-    CanCommit,
-    /// The side has a leader, but a write may not commit. For example, some members don't know that leader yet.
-    HasLeader,
-    /// The side has no leader that is running and not paused.
-    NoLeader,
-    /// The side has no quorum.
-    CannotCommit,
-}
 
 impl PartitionSide {
     /// Returns the side's heading, such as `Majority: 3 of 5`.

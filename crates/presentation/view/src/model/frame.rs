@@ -4,6 +4,7 @@
 //! timers) have a start and an end time, so a component can interpolate between two events without a new frame.
 
 use crate::model::member_names::Names;
+use crate::model::replication::ReplicationView;
 use quorum_cluster::{Address, ClientId, OperationId};
 use quorum_raft::{Index, NodeId, Term};
 use quorum_sim::{FlightId, SimTime};
@@ -24,7 +25,7 @@ pub struct Frame {
     /// directions, directly or through other members. [`Frame::links`] lists the individual cuts.
     pub groups: Vec<Vec<NodeId>>,
     /// The members on each side of a network partition: the same sets as [`Frame::groups`], but ordered by the letters
-    /// (A, B, …) that label them in the UI. A side keeps its letter when members move between sides.
+    /// (X, Y, Z) that label them in the UI. A side keeps its letter when members move between sides.
     pub sides: Vec<Vec<NodeId>>,
     /// The links that have a fault, ordered by sender and receiver. Each direction is a separate link.
     pub links: Vec<LinkView>,
@@ -40,6 +41,8 @@ pub struct Frame {
     pub clients: Vec<ClientView>,
     /// The status line, which describes the latest event or what the cluster is waiting for.
     pub status_line: Vec<TextSpan>,
+    /// The replication of the key that the frame follows. It is empty if the frame follows none.
+    pub replication: ReplicationView,
     /// The Raft logs of all members.
     pub log: LogMatrix,
     /// Descriptions of the latest trace events, oldest first.

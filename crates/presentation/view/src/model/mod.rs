@@ -8,3 +8,4 @@ pub(crate) mod member_names;
 pub mod members;
 pub mod operation_lookup;
 pub mod packets;
+pub(crate) mod replication;

@@ -75,6 +75,7 @@ pub(crate) fn build_frame_with_labeller(
         losses: recent_loss_views(session, &names, label),
         clients: client_views(session),
         status_line: narration.without_emphasis(),
+        replication: Default::default(),
         log: LogMatrix {
             certain: session.summary().certain_index_at(session.position()),
             ..build_matrix(world, (first, last), &names)

@@ -1,6 +1,7 @@
 //! Short labels for messages in flight: a write is labelled with its value, and an acknowledgement with a check mark.
 //! Heartbeats, commit notifications and replies that tell the leader nothing new have no label.
 
+use crate::diagrams::replication::Cache;
 use crate::diagrams::stage::LookAhead;
 use crate::diagrams::stage::look_ahead::look_ahead_with;
 use crate::explanations::narrator::Narration;
@@ -9,6 +10,7 @@ use crate::facts::flights::default_label;
 use crate::model::frame::Frame;
 use crate::model::member_names::Names;
 use crate::model::packets::{is_heartbeat, is_heartbeat_or_redundant};
+use crate::model::replication::ReplicationView;
 use crate::scenes::frame_builder::build_frame_with_labeller;
 use crate::text::wording::labels::MessageLabel;
 use crate::text::wording::text_width::truncate_value;
@@ -16,6 +18,9 @@ use quorum_cluster::{Address, Packet, World};
 use quorum_raft::{Entry, Message, Payload, VoteVerdict};
 use quorum_timeline::Session;
 use quorum_words::tr;
+
+/// The store revision up to which each member's keys are counted, which takes too long for a large store.
+const MAX_COUNTED_REVISION: u64 = 1_000;
 
 /// The maximum width of a value in a message label, in monospace columns.
 const MAX_VALUE_WIDTH: usize = 7;
@@ -47,10 +52,19 @@ impl<'a> ValueLabeller<'a> {
         }
     }
 
-    /// Builds the view model at the playhead like [`crate::frame()`], but labels each message with the value that it
+    /// Builds the view model at the playhead like [`crate::frame()`], but follows the key, and labels each message with the value that it
     /// writes. Lost messages that get no label, such as heartbeats, are omitted. `narration` is that at the playhead.
-    pub fn build_narrated_frame(self, session: &Session, narration: &Narration) -> Frame {
+    pub fn build_narrated_frame(
+        self,
+        session: &Session,
+        narration: &Narration,
+        cache: &mut Cache,
+    ) -> Frame {
         let mut frame = build_frame_with_labeller(session, &self.labeller(), narration);
+        frame.replication = ReplicationView::new(session, self.etcd_key, cache);
+        if frame.vitals.revision <= MAX_COUNTED_REVISION {
+            frame.replication.count_other_keys(session, cache);
+        }
         frame.losses.retain(|loss| !loss.flight.label.is_empty());
         // A held message always needs a label, because the user must decide what to do with it.
         let in_flight = session.world().messages_in_flight();

@@ -76,7 +76,7 @@ pub fn view(
     );
     viewport.scroll_top = Some(f64::from(scroll_top) / scale);
     viewport.look_ahead_us = player.look_ahead_us();
-    let logs = LogsView::new(&player.session, player.key_replication(), &viewport);
+    let logs = LogsView::new(&player.session, &player.frame().replication, &viewport);
     let ranges = logs.columns.iter().filter(|it| it.is_collapsed);
     let pages: Vec<(u64, u64)> = ranges
         .map(|it| (it.last, page_anchor(it, anchor, logs.layout.max_columns)))
@@ -108,10 +108,11 @@ pub fn view_still(
     (width, row_height): (f64, f64),
     has_question: bool,
 ) -> Html {
-    let rows = player.frame().members.len() + player.key_replication().partition_sides.len().min(1);
+    let rows =
+        player.frame().members.len() + player.frame().replication.partition_sides.len().min(1);
     let height = (rows as f64 * row_height).min(720.0) + HEADER_HEIGHT;
     let viewport = viewport(state, player, (width, height), has_question);
-    let mut logs = LogsView::new(&player.session, player.key_replication(), &viewport);
+    let mut logs = LogsView::new(&player.session, &player.frame().replication, &viewport);
     // The symbols of the other messages need their tooltips.
     logs.messages.retain(|it| !it.entries.is_empty());
     let drawing = Drawing {
@@ -140,7 +141,7 @@ pub fn view_for_image(
     /// The height that each member needs, with the heading of a partition's side.
     const MIN_ROW_HEIGHT: f64 = 28.0;
     let rows = player.frame().members.len() as f64;
-    let sides = player.key_replication().partition_sides.len() as f64;
+    let sides = player.frame().replication.partition_sides.len() as f64;
     let scale = (size.1
         / (rows * MIN_ROW_HEIGHT + sides * SIDE_LABEL_HEIGHT + 2.0 * HEADER_HEIGHT))
         .min(1.0);
@@ -158,7 +159,7 @@ pub fn view_for_image(
             .height
             .min(HEADER_HEIGHT + sides * SIDE_LABEL_HEIGHT + rows * SIDE_ROW_HEIGHT);
     }
-    let mut logs = LogsView::new(&player.session, player.key_replication(), &viewport);
+    let mut logs = LogsView::new(&player.session, &player.frame().replication, &viewport);
     logs.messages.retain(|it| {
         !is_beside_ring && (motion == MessageMotion::Moving || !it.entries.is_empty())
     });
@@ -259,7 +260,8 @@ impl Drawing<'_> {
             let mut members = player.frame().members.iter().zip(&short_names);
             let (member, name) = members.find(|it| it.0.id == row.member)?;
             let hears_leader = player
-                .key_replication()
+                .frame()
+                .replication
                 .heartbeat_links
                 .iter()
                 .any(|it| it.1 == member.id);

@@ -3,8 +3,9 @@
 use crate::facts::entries::PutEntry;
 use crate::model::frame::{CellState, Frame, LogCell};
 use crate::model::members::log_entry;
+use crate::model::replication::OverwrittenEntry;
 use quorum_cluster::{TraceEvent, TraceEventKind};
-use quorum_raft::{Entry, Event, Index, NodeId, Term};
+use quorum_raft::{Event, Index, NodeId};
 use quorum_timeline::{Position, Session};
 
 /// The time for which an overwritten log entry stays visible, in simulated microseconds. Slow-motion playback stretches
@@ -13,17 +14,6 @@ const OVERWRITTEN_SHOWN_US: u64 = 14_000;
 /// The largest cluster size for which overwritten log entries are shown. The limit exists because recovering the
 /// entries replays part of the simulation once per truncated log.
 const MAX_MEMBERS_FOR_OVERWRITES: usize = 9;
-
-/// An entry that a member has removed from its log, because it conflicted with the leader's.
-#[derive(Clone, PartialEq, Eq, Debug)]
-pub struct OverwrittenEntry {
-    pub member: NodeId,
-    pub index: Index,
-    pub term: Term,
-    /// The value that the entry would have put to the displayed key, or `None` for any other kind of entry.
-    pub value: Option<String>,
-    pub(crate) entry: Entry,
-}
 
 /// A cache of recently overwritten log entries. Finding them requires replaying part of the simulation run.
 #[derive(Clone, Debug, Default)]
@@ -91,12 +81,12 @@ fn as_truncation(event: &TraceEvent) -> Option<(Position, NodeId, Index, Index)>
     }
 }
 
-/// Leaves out `key` from the labels of its puts, and shows each of `overwritten` instead of the entry that replaced it.
-pub fn show_values(frame: &mut Frame, key: &str, overwritten: &[OverwrittenEntry]) {
+/// Leaves out `key` from the labels of its puts, and shows each overwritten entry instead of the entry that replaced it.
+pub fn show_values(frame: &mut Frame, key: &str) {
     let prefix = format!("{key}=");
     for row in &mut frame.log.rows {
         for (cell, index) in row.cells.iter_mut().zip(frame.log.first.0..) {
-            let mut old = overwritten.iter();
+            let mut old = frame.replication.overwritten.iter();
             if let Some(old) = old.find(|old| (old.member, old.index.0) == (row.member, index)) {
                 *cell = LogCell {
                     state: CellState::Persisted,

@@ -1,48 +1,25 @@
 //! The replication of one key, as the stage (cluster diagram) shows it: each member's value, the counts of votes and
 //! acknowledgements, and the sides of a partition.
-//!
-//! This data is kept outside [`Frame`], the main view model, because adding a field there would be a breaking change.
 
 mod log;
 #[cfg(test)]
 mod tests;
 mod values;
 
-pub use crate::facts::quorum_meter::{MeterState, MeterSubject, QuorumMeter, Tally};
 pub use crate::facts::shown_key::ShownKey;
-pub use crate::facts::sides::{PartitionSide, SideState};
 pub use crate::text::wording::text_width::{display_width, truncate, truncate_key};
 pub use crate::text::wording::{
     abbreviations::Abbreviations,
     text_width::{truncate_command, truncate_value},
 };
-pub use log::OverwrittenEntry;
 pub use log::show_values;
-pub use values::{MemberValue, UnappliedWrite};
 
 use crate::facts::{quorum_meter, reachability, sides};
-use crate::model::frame::Frame;
+use crate::model::frame::MemberView;
 use crate::model::members::{connected_groups, running_nodes};
+use crate::model::replication::{MemberValue, ReplicationView};
 use quorum_raft::{NodeId, Role};
 use quorum_timeline::Session;
-
-/// The state of one key's replication at the playhead.
-#[derive(Clone, PartialEq, Debug, Default)]
-pub struct ReplicationView {
-    /// The etcd key whose values are shown, or empty if there is none.
-    pub key: String,
-    /// Each member's value for the key, ordered by member id.
-    pub values: Vec<MemberValue>,
-    /// The vote or acknowledgement counters to display, at most one per group of connected members.
-    pub quorum_meters: Vec<QuorumMeter>,
-    /// The sides of a network partition, largest first. Empty unless the network is cleanly split, with all links
-    /// between the sides cut in both directions and none cut within a side.
-    pub partition_sides: Vec<PartitionSide>,
-    /// The links that carry heartbeats, as `(leader, follower)` pairs.
-    pub heartbeat_links: Vec<(NodeId, NodeId)>,
-    /// The log entries that were overwritten just before the playhead.
-    pub overwritten: Vec<OverwrittenEntry>,
-}
 
 /// A cache for the parts of a [`ReplicationView`] that are too expensive to compute for every frame.
 #[derive(Clone, Debug, Default)]
@@ -83,8 +60,8 @@ impl ReplicationView {
 
     /// Builds a `ReplicationView` for a frame derived from a real cluster's etcd logs. Only the vote count of the
     /// highest-term candidate is filled in, since the logs don't reveal values, acknowledgements or partitions.
-    pub fn from_incident(frame: &Frame) -> ReplicationView {
-        let candidates = frame.members.iter().filter(|it| !it.ballots.is_empty());
+    pub fn from_incident(members: &[MemberView]) -> ReplicationView {
+        let candidates = members.iter().filter(|it| !it.ballots.is_empty());
         let latest = candidates.max_by_key(|member| member.term);
         ReplicationView {
             quorum_meters: latest

@@ -1,6 +1,7 @@
 //! Quorum meter tests for cases that the playground can't reach. See `playground/tests` for the others.
 
 use super::*;
+use crate::model::replication::{MeterState, MeterSubject, QuorumMeter};
 use crate::test_support::{run_with_leader, send};
 use quorum_cluster::{Action, WorldOptions};
 use quorum_kv::Request;

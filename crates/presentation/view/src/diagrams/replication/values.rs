@@ -1,46 +1,19 @@
 //! The value that each member has for a key, and whether it is stale.
 
-use super::log::OverwrittenEntry;
 use crate::facts::entries::{PutEntry, entries_newest_first};
 use crate::model::members::{last_index, persisted_index};
+use crate::model::replication::OverwrittenEntry;
+use crate::model::replication::{MemberValue, UnappliedWrite};
 use crate::text::wording::labels::lossy_text;
 use quorum_cluster::{CallResponseBody, Header, Member, Outcome, TICK_US, TraceEventKind, World};
 use quorum_kv::{Request, Response, ResponseBody, Revision, Store};
-use quorum_raft::{Index, NodeId, Role, Term};
+use quorum_raft::{Index, NodeId, Role};
 use quorum_sim::SimTime;
 use quorum_timeline::{MarkerKind, Session};
 use quorum_words::tr;
 
 /// The maximum number of recent client operations or log entries that are searched for writes of the displayed key.
 const MAX_SCAN_ITEMS: usize = 200;
-
-/// One member's replica of the key that is shown on the stage (cluster diagram).
-#[derive(Clone, PartialEq, Eq, Debug)]
-pub struct MemberValue {
-    pub member: NodeId,
-    /// The applied value, or the last one applied before a crash. `None` if the member doesn't have the key.
-    pub applied: Option<String>,
-    /// Whether the member has applied a client request in the last 10 ms of simulated time.
-    pub is_just_applied: bool,
-    /// The newest write that the member has persisted but not applied.
-    pub unapplied: Option<UnappliedWrite>,
-    /// Whether the member has been missing an acknowledged write for longer than replication normally takes.
-    pub is_stale: bool,
-    /// Whether the member acts as leader although another one was elected in a later term.
-    pub is_stale_leader: bool,
-    /// The number of other keys in the member's store. It is 0 until
-    /// [`count_other_keys`](super::ReplicationView::count_other_keys) is called.
-    pub other_keys: usize,
-}
-
-/// A write in a member's log that is not applied yet.
-#[derive(Clone, PartialEq, Eq, Debug)]
-pub struct UnappliedWrite {
-    pub value: String,
-    pub term: Term,
-    /// Whether the write's log entry has just been overwritten by a conflicting entry from the leader.
-    pub was_discarded: bool,
-}
 
 impl MemberValue {
     /// Describes the value for a screen reader.

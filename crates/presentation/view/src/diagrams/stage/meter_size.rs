@@ -1,7 +1,7 @@
 //! The size of a quorum meter (vote or acknowledgement counter), given its content and the space available.
 
 use super::geometry::{QuorumMeterSize, StageLayout};
-use crate::facts::quorum_meter::QuorumMeter;
+use crate::model::replication::QuorumMeter;
 
 /// The most candidates that get a row of slots each. More candidates are listed with their counts, in two columns.
 pub const MAX_CANDIDATE_ROWS: usize = 3;

@@ -4,11 +4,11 @@ use super::chip_size::{FULL_NAME_SIZE, GAP, LeastNameSize, NAME_SHARE, ONE_LINE_
 use super::layout::Layout;
 use super::transitions::{RoleHistory, role_title};
 use crate::diagrams::figure::{Align, Label, text_width};
-use crate::diagrams::replication::ReplicationView;
 use crate::diagrams::stage::geometry::Rect;
 use crate::model::frame::{BallotView, MemberView, RoleView};
 use crate::model::member_names::Names;
 use crate::model::members::is_stale_leader;
+use crate::model::replication::ReplicationView;
 use quorum_cluster::World;
 use quorum_raft::quorum::majority;
 use quorum_raft::{NodeId, Term};

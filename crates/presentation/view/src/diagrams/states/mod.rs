@@ -17,10 +17,10 @@ pub use chips::Chip;
 pub use transitions::Transition;
 
 use super::figure::Label;
-use super::replication::ReplicationView;
 use super::stage::geometry::{Point, Rect};
 use crate::model::frame::{MemberView, RoleView};
 use crate::model::member_names::Names;
+use crate::model::replication::ReplicationView;
 use crate::text::text_layout::StyledText;
 use layout::{Layout, Route};
 use quorum_raft::{Role, Term};

@@ -10,11 +10,11 @@ use super::subjects::events::EventClaim;
 use super::subjects::reads::ReadClaim;
 use super::subjects::writes::WriteClaim;
 use crate::explanations::inspector::why::{Topic, commit_quorum, explain};
-use crate::facts::quorum_meter::Tally;
 use crate::facts::write_state::EntryId;
 use crate::model::frame::TextSpan;
 use crate::model::members::{log_entry, node_of};
 use crate::model::operation_lookup::find_operation;
+use crate::model::replication::Tally;
 use crate::text::course::{
     CHANGING_MEMBERS, LessonLink, MAJORITY_LOST, STORED_IS_NOT_COMMITTED, YOU_ARE_INFRA3,
     lesson_link,

@@ -2,10 +2,11 @@
 
 use crate::facts::auto_speed::has_workload;
 use crate::facts::entries::markers_newest_first;
-use crate::facts::quorum_meter::{QuorumMeter, Tally, meter_for_connected_group};
+use crate::facts::quorum_meter::meter_for_connected_group;
 use crate::facts::reachability::{connected_nodes, leader_with_quorum};
 use crate::facts::write_state::{WriteState, write_state};
 use crate::model::members::{connected_groups, is_running_unpaused};
+use crate::model::replication::{QuorumMeter, Tally};
 use quorum_cluster::{
     Action, ClientId, Operation, OperationId, Packet, TraceEvent, TraceEventKind, World,
 };

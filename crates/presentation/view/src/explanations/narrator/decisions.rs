@@ -4,10 +4,10 @@
 use super::claim::Claim;
 use super::context::Facts;
 use super::subjects::events::EventClaim;
-use crate::facts::quorum_meter::{MeterState, MeterSubject, QuorumMeter};
 use crate::facts::reachability::has_standard_quorums;
 use crate::model::members::node_of;
 use crate::model::operation_lookup::find_operation;
+use crate::model::replication::{MeterState, MeterSubject, QuorumMeter};
 use crate::text::wording::describe::HEADLINE_VISIBLE_US;
 use quorum_cluster::{OperationId, Packet, TraceEvent, TraceEventKind, World};
 use quorum_kv::Request;

@@ -2,13 +2,13 @@
 
 use super::context::ClientRequest;
 use crate::facts::attempts::attempt_number;
-use crate::facts::quorum_meter::Tally;
 use crate::facts::shown_key::is_clear_without_key;
 use crate::facts::write_state::EntryId;
 use crate::model::frame::TextSpan;
 use crate::model::member_names::Names;
 use crate::model::members::{log_entry, term_of};
 use crate::model::operation_lookup::find_operation;
+use crate::model::replication::Tally;
 use crate::text::wording::describe::entry_range_text;
 use crate::text::wording::labels::{client_name, format_call, lossy_text};
 use crate::text::wording::spans::{text_span, tr_spans};

@@ -3,9 +3,9 @@
 use super::context::ClientRequest;
 use super::placeholders::Placeholders;
 use crate::explanations::inspector::why::Topic;
-use crate::facts::quorum_meter::Tally;
 use crate::facts::write_state::{EntryId, WriteTone};
 use crate::model::frame::TextSpan;
+use crate::model::replication::Tally;
 use crate::text::course::CourseLesson;
 use quorum_cluster::OperationId;
 use quorum_raft::Index;

@@ -13,15 +13,15 @@ use crate::facts::reachability::{
 use crate::model::frame::{BallotView, MemberView, TextSpan};
 use crate::model::members::{node_of, running_nodes};
 use crate::model::operation_lookup::find_operation;
+use crate::model::replication::{MeterState, MeterSubject, QuorumMeter, Tally};
 use crate::text::wording::spans::{text_span, tr_spans};
 use quorum_base::SharedSort;
 use quorum_cluster::{OperationId, Packet, TraceEventKind, World};
 use quorum_raft::quorum::majority;
 use quorum_raft::rules::Rule;
 use quorum_raft::{
-    Ballot, ConfState, Entry, Event, Index, Message, Node, NodeId, Payload, Role, Term, VoteVerdict,
+    Ballot, ConfState, Entry, Event, Index, Message, Node, NodeId, Payload, Role, VoteVerdict,
 };
-use quorum_sim::SimTime;
 use quorum_timeline::{MarkerKind, Session};
 use quorum_words::{key, tr};
 use split_vote::split_vote_meter;
@@ -35,52 +35,6 @@ const RESULT_SHOWN_UNDER_LOAD_US: u64 = 5_000;
 const MAX_SCAN_EVENTS: usize = 3_000;
 /// The number of entries on each side of the commit index that are searched for a write.
 const MAX_SCAN_ENTRIES: u64 = 100;
-
-/// A quorum meter: a leader's count of acknowledgements for a log entry, or a candidate's count of votes.
-#[derive(Clone, PartialEq, Eq, Debug)]
-pub struct QuorumMeter {
-    /// The leader or candidate that is counting. `term` is its current term.
-    pub leader_or_candidate: NodeId,
-    pub term: Term,
-    pub subject: MeterSubject,
-    /// One tally, or two in a joint configuration.
-    pub tallies: Vec<Tally>,
-    pub state: MeterState,
-    /// Each candidate's votes, if the term has several candidates. Otherwise empty.
-    pub candidates: Vec<(NodeId, Tally)>,
-    /// The position of the counted write among identical ones, if there are any.
-    pub(crate) attempt: Option<usize>,
-    /// The last moment at which a finished count is shown.
-    pub(crate) shown_until: Option<SimTime>,
-    /// The moment at which the count reached a quorum.
-    pub(crate) finished_at: Option<SimTime>,
-}
-
-/// The kind of responses that a quorum meter counts.
-#[derive(Clone, PartialEq, Eq, Debug)]
-pub enum MeterSubject {
-    /// Acknowledgements of a put to the etcd key whose value is shown in the cluster diagram.
-    Write {
-        operation: OperationId,
-        index: Index,
-        value: String,
-    },
-    /// Acknowledgements of any other log entry, such as a delete, a transaction or a membership change.
-    OtherEntry(Index),
-    Votes,
-    PreVotes,
-    /// Heartbeat responses that confirm the leader, so that this linearizable read can be served.
-    Read(OperationId),
-}
-
-/// The votes or acknowledgements counted within one set of voters. Learners are excluded.
-#[derive(Clone, PartialEq, Eq, Debug)]
-pub struct Tally {
-    /// The voters that were counted, in order of arrival.
-    pub counted_voters: Vec<NodeId>,
-    pub voter_count: usize,
-    pub quorum: usize,
-}
 
 impl Tally {
     /// Counts those of `members` that are `voters`.
@@ -97,19 +51,6 @@ impl Tally {
     pub(crate) fn missing(&self) -> usize {
         self.quorum.saturating_sub(self.counted_voters.len())
     }
-}
-
-#[derive(Clone, Copy, PartialEq, Eq, Debug)]
-pub enum MeterState {
-    Counting,
-    /// Too few voters are reachable to complete the count.
-    NoQuorum,
-    /// The entry is from an earlier term, and a leader commits only entries of its own term by counting (paper §5.4.2).
-    EarlierTerm,
-    Committed,
-    Elected,
-    /// A quorum has confirmed the leader for a read.
-    Confirmed,
 }
 
 impl QuorumMeter {

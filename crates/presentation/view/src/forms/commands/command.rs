@@ -23,8 +23,6 @@ type CommandSpec = (
 
 enum_table! {
     /// A fault or other action that the user can apply to the selected member, link, message or client.
-    ///
-    /// Later versions may add variants, so match it with a `_` arm.
     enum Command, spec: CommandSpec {
         Crash: (key!("command.crash"), Main, &[], |b| b.crash());
         Restart: (key!("command.restart"), Main, &[], |b| b.restart());

@@ -23,11 +23,12 @@ pub use faults::{CrashButton, crash_button, crashed_members, is_partitioned, par
 pub use tour::{Prompt, TOUR_CLUSTER_SIZE, TOUR_STEP_COUNT, Tour, TourHighlight};
 pub use track_segments::TrackSegment;
 
-use crate::diagrams::replication::{Cache, ReplicationView};
+use crate::diagrams::replication::Cache;
 use crate::facts::auto_speed::has_workload;
 use crate::facts::playground_setup::{SEED, setup_write};
 use crate::forms::settings::Preset;
 use crate::model::frame::{LinkView, MemberView};
+use crate::model::replication::ReplicationView;
 use quorum_cluster::{Action, EtcdVersion, Member, World, WorldOptions};
 use quorum_raft::{ConfState, NodeId};
 use quorum_timeline::{Session, Setup};

@@ -3,11 +3,12 @@
 
 use super::faults::{CrashButton, crash_button, crashed_members, is_partitioned};
 use super::has_settled;
-use crate::diagrams::replication::{ReplicationView, truncate_value};
+use crate::diagrams::replication::truncate_value;
 use crate::facts::entries::{find_commit, latest_election, was_leader_at_crash};
 use crate::facts::reachability::{leader_with_quorum, reaches_quorum};
 use crate::model::frame::TextSpan;
 use crate::model::members::{leader_node, running_nodes};
+use crate::model::replication::ReplicationView;
 use crate::requests::client_cards::{CLIENT_IDS, ClientSettings, is_running, letter};
 use crate::requests::writes::{Response, WriteState, WriteView};
 use crate::text::wording::spans::{text_span, tr_spans};

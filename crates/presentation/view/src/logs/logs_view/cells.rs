@@ -1,12 +1,12 @@
 //! The cells of the *Logs* view.
 
 use super::Row;
-use crate::diagrams::replication::OverwrittenEntry;
 use crate::logs::log::build_cell;
 use crate::logs::log_columns::Column;
 use crate::model::frame::{CellState, LogCell};
 use crate::model::member_names::Names;
 use crate::model::members::{last_index, log_entry};
+use crate::model::replication::OverwrittenEntry;
 use quorum_cluster::{Member, World};
 use quorum_raft::{Entry, Index, Payload, Term};
 

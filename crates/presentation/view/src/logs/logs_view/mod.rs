@@ -22,10 +22,10 @@ pub use layout::{HEADER_HEIGHT, Layout, NotePlace, SIDE_LABEL_HEIGHT};
 pub use messages::RowMessage;
 pub use note_text::NoteText;
 
-use crate::diagrams::replication::{PartitionSide, ReplicationView};
 use crate::logs::log_columns::{Column, choose_columns};
 use crate::model::member_names::Names;
 use crate::model::members::{is_running_unpaused, last_index, term_of};
+use crate::model::replication::{PartitionSide, ReplicationView};
 use notes::{Note, Notes};
 use quorum_base::SharedSort;
 use quorum_cluster::Member;

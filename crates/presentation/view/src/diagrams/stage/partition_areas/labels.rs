@@ -8,7 +8,7 @@ use super::{
 use crate::diagrams::stage::geometry::{Point, QuorumMeterSize, Rect, StageLayout};
 use crate::diagrams::stage::meter_size::empty_meter_sizes;
 use crate::diagrams::stage::side_letters::{letter_areas, needs_letters};
-use crate::facts::quorum_meter::QuorumMeter;
+use crate::model::replication::QuorumMeter;
 use quorum_raft::NodeId;
 
 /// The maximum number of partition sides that get a label and a quorum meter (vote counter). Placing these is slow.

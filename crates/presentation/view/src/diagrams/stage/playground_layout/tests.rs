@@ -1,11 +1,11 @@
 //! Checks that nothing on the playground's stage overlaps. `QUORUM_GEOMETRY_RUNS` sets the number of random states.
 
 use super::*;
-use crate::diagrams::replication::{MeterState, MeterSubject, QuorumMeter, Tally};
 use crate::diagrams::stage::geometry::{Point, QuorumMeterSize, message_path, stage_zoom};
 use crate::diagrams::stage::message_placement::{RestingMessage, place_resting_messages};
 use crate::diagrams::stage::partition_areas::{FULL_LABEL_SIZE, SHORT_LABEL_SIZE, contains_point};
 use crate::diagrams::stage::side_letters::{letter_areas, needs_letters};
+use crate::model::replication::{MeterState, MeterSubject, QuorumMeter, Tally};
 use crate::test_support::Xorshift;
 use quorum_raft::Term;
 use std::cmp::Reverse;

@@ -7,12 +7,12 @@ use crate::explanations::narrator::statement::{CLIENT, COMMIT, Statement, say, w
 use crate::facts::entries::{committed_index, find_commit, markers_newest_first};
 use crate::facts::playground_setup::is_setup_write;
 use crate::facts::quorum_meter::{
-    MeterState, MeterSubject, QuorumMeter, Tally, acked_members, can_reach_ack_quorum,
-    member_raft_events, meter_for_write,
+    acked_members, can_reach_ack_quorum, member_raft_events, meter_for_write,
 };
 use crate::facts::write_state::{EntryId, WriteState, write_state};
 use crate::model::members::{node_of, running_nodes};
 use crate::model::operation_lookup::find_operation;
+use crate::model::replication::{MeterState, MeterSubject, QuorumMeter, Tally};
 use quorum_cluster::{Action, Member, Operation};
 use quorum_raft::rules::Rule;
 use quorum_raft::{Event, Index, Node, NodeId, Payload, Role, Term};

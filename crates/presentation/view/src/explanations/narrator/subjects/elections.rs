@@ -6,12 +6,10 @@ use crate::explanations::narrator::placeholders::Placeholders;
 use crate::explanations::narrator::statement::Source::Raft;
 use crate::explanations::narrator::statement::{AnswerTemplate, Statement, Stop, say, why};
 use crate::facts::entries::latest_election;
-use crate::facts::quorum_meter::{
-    MeterState, MeterSubject, QuorumMeter, Tally, campaign_meter, has_pre_vote_in_flight,
-    member_raft_events,
-};
+use crate::facts::quorum_meter::{campaign_meter, has_pre_vote_in_flight, member_raft_events};
 use crate::facts::reachability::{active_nodes, reaches_quorum};
 use crate::model::members::{leader_node, node_of};
+use crate::model::replication::{MeterState, MeterSubject, QuorumMeter, Tally};
 use quorum_cluster::TraceEvent;
 use quorum_raft::rules::Rule;
 use quorum_raft::{Event, Index, Node, NodeId, Role, RoleReason, Term, VoteRefusal};

@@ -6,15 +6,16 @@ use crate::explanations::narrator::placeholders::{Placeholders, key_and_value};
 use crate::explanations::narrator::statement::Source::Raft;
 use crate::explanations::narrator::statement::{ALARM, LEADER, Statement, TRANSFER, say, why};
 use crate::facts::entries::{latest_election, was_leader_at_crash};
-use crate::facts::quorum_meter::Tally;
 use crate::facts::reachability::{
     active_nodes, connected_nodes, could_lead, has_standard_quorums, is_quorum, reachable_members,
 };
 use crate::facts::shown_key::ShownKey;
-use crate::facts::sides::{SideState, partition_sides};
+use crate::facts::sides::partition_sides;
 use crate::model::members::{
     leader_node, log_entry, main_cluster_leader, next_to_time_out, running_nodes, term_of,
 };
+use crate::model::replication::SideState;
+use crate::model::replication::Tally;
 use crate::text::wording::labels::lossy_text;
 use quorum_cluster::Member;
 use quorum_raft::rules::Rule;

@@ -2,10 +2,8 @@
 
 use super::oracle::{Oracle, assert_tally};
 use super::truth::*;
-use crate::diagrams::replication::{
-    MeterState, MeterSubject, PartitionSide, QuorumMeter, SideState,
-};
 use crate::guided::playground::{WriteState, WriteView};
+use crate::model::replication::{MeterState, MeterSubject, PartitionSide, QuorumMeter, SideState};
 use quorum_cluster::OperationId;
 use quorum_raft::{Node, Role};
 

@@ -4,7 +4,7 @@
 use super::coverage::Coverage;
 use super::oracle::Oracle;
 use super::truth::{Truth, members_where};
-use crate::diagrams::replication::{Cache, ReplicationView};
+use crate::diagrams::replication::Cache;
 use crate::explanations::narrator::choose::choose_claim;
 use crate::explanations::narrator::claim::Claim;
 use crate::explanations::narrator::{answer, narrate};
@@ -14,6 +14,7 @@ use crate::guided::playground::{
     partition_action,
 };
 use crate::model::member_names::Names;
+use crate::model::replication::ReplicationView;
 use crate::test_support::Xorshift;
 use crate::test_support::listed_requests;
 use quorum_cluster::{

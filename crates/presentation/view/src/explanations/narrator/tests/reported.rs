@@ -1,11 +1,11 @@
 //! Runs in which the words used to be wrong, with the right sentences and answers. The oracle checks each of their steps.
 
 use super::random::CheckedRun;
-use crate::diagrams::replication::ReplicationView;
 use crate::explanations::inspector::why::{Topic, explain};
 use crate::explanations::narrator::{Answer, answer, narrate};
 use crate::guided::playground::{KEY, WriteTracker};
 use crate::model::member_names::Names;
+use crate::model::replication::ReplicationView;
 use quorum_cluster::{
     Action, Certificates, ClientId, DataChange, Links, OperationId, Packet, Workload,
 };

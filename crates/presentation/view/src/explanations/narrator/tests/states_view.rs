@@ -1,9 +1,10 @@
 //! Checks the *States* view against the engine and the trace, after every step of the narrator's random runs.
 
 use super::random::{seeds, workbench_action};
-use crate::diagrams::replication::{Cache, ReplicationView};
+use crate::diagrams::replication::Cache;
 use crate::diagrams::states::{SegmentKind, StatesView, Viewport};
 use crate::model::frame::RoleView;
+use crate::model::replication::ReplicationView;
 use crate::test_support::Xorshift;
 use quorum_cluster::{Action, TraceEventKind, World, WorldOptions};
 use quorum_raft::{Event, NodeId, Role, RoleReason, Term};

@@ -4,10 +4,10 @@ mod random;
 mod scenarios;
 
 use super::*;
-use crate::diagrams::replication::ReplicationView;
 use crate::explanations::narrator::{Narration, narrate};
 use crate::facts::auto_speed::{SpeedInputs, SpeedLevel};
 use crate::model::member_names::Names;
+use crate::model::replication::ReplicationView;
 use quorum_cluster::ClientId;
 use quorum_raft::NodeId;
 

@@ -2,8 +2,8 @@
 //! after every step. `QUORUM_PLAYGROUND_RUNS` sets the number of runs.
 
 use super::*;
-use crate::diagrams::replication::{MeterState, MeterSubject, QuorumMeter};
 use crate::model::members::{last_index, log_entry, running_nodes};
+use crate::model::replication::{MeterState, MeterSubject, QuorumMeter};
 use crate::test_support::Xorshift;
 use quorum_cluster::{Member, OperationId};
 use quorum_raft::{Index, Node, Role};

@@ -1,8 +1,9 @@
 //! Playground scenario tests: writes, crashes, partitions, playback speed and the rewind track.
 
 use super::*;
-use crate::diagrams::replication::{self, MeterState, MeterSubject};
+use crate::diagrams::replication;
 use crate::facts::auto_speed::next_speed_change_time;
+use crate::model::replication::{MeterState, MeterSubject};
 use quorum_cluster::{Links, Workload};
 use quorum_raft::Index;
 
@@ -40,7 +41,11 @@ fn meter_fills_in_order_of_arrival_and_disappears_after_the_commit() {
             captions.push(meter.caption(true));
         }
         let frame = crate::scenes::message_labels::ValueLabeller::new(KEY, false)
-            .build_narrated_frame(&fixture.session, &narrate(&fixture.session));
+            .build_narrated_frame(
+                &fixture.session,
+                &narrate(&fixture.session),
+                &mut Default::default(),
+            );
         for label in frame.messages.into_iter().map(|flight| flight.label) {
             if !label.is_empty() && !labels.contains(&label) {
                 labels.push(label);
@@ -259,7 +264,8 @@ fn writing_on_both_sides_at_once_is_explained_and_never_resent() {
     assert_eq!(overwritten[0].index, Index(3));
     assert_eq!(overwritten[0].value.as_deref(), Some("bob"));
     let mut frame = crate::frame(&fixture.session);
-    replication::show_values(&mut frame, KEY, &overwritten);
+    frame.replication = fixture.replication();
+    replication::show_values(&mut frame, KEY);
     let shown = &frame.log.rows[overwritten[0].member.0 as usize - 1].cells;
     assert_eq!([&shown[1].label, &shown[2].label], ["joe", "bob"]);
     fixture.session.advance(300_000);

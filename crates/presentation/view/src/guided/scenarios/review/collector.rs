@@ -2,10 +2,11 @@
 
 use super::end_state::{held_messages, progress, role_facts};
 use super::fact::{Fact, Progress, WriteProgress};
-use crate::facts::quorum_meter::{Tally, campaign_meter};
+use crate::facts::quorum_meter::campaign_meter;
 use crate::facts::reachability::connected_nodes;
 use crate::model::members::{leader_node, node_of, running_nodes};
 use crate::model::packets::event_packet;
+use crate::model::replication::Tally;
 use quorum_base::SharedSort;
 use quorum_cluster::{
     Action, ClientError, ClientId, Member, OperationId, Outcome, Packet, TraceEvent,

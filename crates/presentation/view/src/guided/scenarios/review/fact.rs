@@ -1,6 +1,6 @@
 //! The facts that make up the outcome of a code block's step.
 
-use crate::facts::quorum_meter::Tally;
+use crate::model::replication::Tally;
 use quorum_cluster::{ClientError, OperationId, TraceEvent};
 use quorum_raft::{Index, NodeId, Term};
 
