@@ -41,7 +41,7 @@ export async function readContent() {
     (await readdir(folder, { recursive: true })).map((name) => `${folder}/${name}`)
   )));
   const paths = folders.flat().filter((path) => /\.(md|json)$/.test(path)).toSorted();
-  return Object.fromEntries(await Promise.all(paths.map(async (path) => [path, await readFile(path, 'utf8')])));
+  return Object.fromEntries(await Promise.all(paths.map(async (path) => [path, new TextDecoder().decode(await readFile(path))])));
 }
 
 /**

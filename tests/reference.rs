@@ -1,5 +1,5 @@
 //! Generates the reference pages `docs/cli.md` and `docs/rules.md` from the code, and compares them with the checked-in
-//! files. `UPDATE_GOLDEN=1 cargo test --test integration reference::` rewrites them.
+//! files. `UPDATE_EXPECT=1 cargo test --test integration reference::` rewrites them.
 
 use crate::support::files;
 use clap::{Arg, Command, CommandFactory};
@@ -10,7 +10,7 @@ use quorum_raft::rules::Rule;
 use quorum_script::Script;
 
 /// Separates the hand-written introduction of a page from its generated part.
-const GENERATED_MARKER: &str = "<!-- Generated below this line by `UPDATE_GOLDEN=1 cargo test --test integration reference::`. -->\n";
+const GENERATED_MARKER: &str = "<!-- Generated below this line by `UPDATE_EXPECT=1 cargo test --test integration reference::`. -->\n";
 
 fn assert_page_matches(name: &str, generated: &str) {
     let path = files::path("../docs").join(name);

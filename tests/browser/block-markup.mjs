@@ -6,7 +6,7 @@ import path from 'node:path';
 /** The block's text: it has a blank line, indentation and characters that HTML escapes. */
 export const TEXT = 'start 3 members\n\n  # <b>1 & 2</b>\nput a 1';
 
-/** The generators' markup. `UPDATE_GOLDEN=1 scripts/test generators` regenerates it. */
+/** The generators' markup. `UPDATE_EXPECT=1 scripts/test generators` regenerates it. */
 const SAMPLES = new URL('block-samples/', import.meta.url);
 export const sampleFile = (name) => new URL(`${name}.html`, SAMPLES);
 

@@ -1,4 +1,4 @@
-// Checks that the files in tests/browser/block-samples are what the generators write. `UPDATE_GOLDEN=1` regenerates them.
+// Checks that the files in tests/browser/block-samples are what the generators write. `UPDATE_EXPECT=1` regenerates them.
 
 import { readFile, writeFile } from 'node:fs/promises';
 
@@ -13,7 +13,7 @@ export const fence = (info = 'quorum', options = '') => `\`\`\`${info}\n${option
 export const samplesMarkdown = (samples) => `${Object.values(samples).map((block, i) => `Marker ${i}\n\n${block}\n\n`).join('')}Marker ${Object.keys(samples).length}\n`;
 
 async function expectSample(name, read) {
-  if (process.env.UPDATE_GOLDEN) await writeFile(sampleFile(name), `${await read()}\n`);
+  if (process.env.UPDATE_EXPECT) await writeFile(sampleFile(name), `${await read()}\n`);
   await expect.poll(async () => `${await read()}\n`, { message: name, timeout: 10_000 }).toBe(await readFile(sampleFile(name), 'utf8'));
 }
 

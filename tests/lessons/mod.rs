@@ -2,7 +2,7 @@
 //! lessons.
 //!
 //! To update the expected messages after a change that you can explain:
-//! `UPDATE_GOLDEN=1 cargo test --test integration lessons::`.
+//! `UPDATE_EXPECT=1 cargo test --test integration lessons::`.
 
 mod course;
 mod near_misses;

@@ -1,7 +1,7 @@
 //! A run is a pure function of its options, seed and actions: its trace is the same across versions, natively and in a
 //! browser (`tests/wasm.rs` uses the same golden hashes), and when replayed.
 //!
-//! To update the golden hashes after an intended change: `UPDATE_GOLDEN=1 cargo test --test integration runs::determinism`.
+//! To update the golden hashes after an intended change: `UPDATE_EXPECT=1 cargo test --test integration runs::determinism`.
 
 use crate::support::files;
 use crate::support::scripts::{ScriptFixture, expected_hash, play, scripts};

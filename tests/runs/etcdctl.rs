@@ -15,6 +15,15 @@ fn read_transcripts(folder: &str) -> impl Iterator<Item = (String, String)> {
     files.into_iter().map(with_name)
 }
 
+/// Returns a unified diff, or `None` if the texts are equal. Transcripts are not golden files: nothing may rewrite them.
+fn diff(expected: &str, actual: &str) -> Option<String> {
+    (expected != actual).then(|| {
+        similar::TextDiff::from_lines(expected, actual)
+            .unified_diff()
+            .to_string()
+    })
+}
+
 /// Reruns the commands of each transcript in `folder` and compares the output. `QUORUM_SESSION` filters by name.
 fn assert_transcripts_match(folder: &str) {
     let only = std::env::var("QUORUM_SESSION").unwrap_or_default();
@@ -24,7 +33,7 @@ fn assert_transcripts_match(folder: &str) {
         count += 1;
         let result = run_etcdctl_session(&extract_session(&transcript), true, 1);
         let (found, errors) = result.unwrap_or_else(|error| (error, Vec::new()));
-        if let Some(difference) = files::diff(&transcript, &found) {
+        if let Some(difference) = diff(&transcript, &found) {
             let _ = writeln!(report, "{name}:\n{difference}");
         }
         // Some transcripts that derive from etcdctl's source show Quorum's own refusals, which count as errors.
@@ -290,7 +299,7 @@ fn transcripts_do_not_depend_on_the_seed() {
         let session = extract_session(&transcript);
         for seed in 2..6 {
             let (found, _) = run_etcdctl_session(&session, true, seed).unwrap();
-            if let Some(difference) = files::diff(&transcript, &found) {
+            if let Some(difference) = diff(&transcript, &found) {
                 panic!("{name} with seed {seed}:\n{difference}");
             }
         }
@@ -304,7 +313,7 @@ fn the_first_backup_is_the_same_with_every_seed() {
     let session = extract_session(&transcript);
     for seed in 2..8 {
         let (found, _) = run_etcdctl_session(&session, true, seed).unwrap();
-        assert_eq!(files::diff(&transcript, &found), None, "seed {seed}");
+        assert_eq!(diff(&transcript, &found), None, "seed {seed}");
     }
 }
 

@@ -1,7 +1,7 @@
 //! Runs the scripts in `tests/scripts` with `quorum-headless`. Each script in `tests/scripts/bad` must fail with the
 //! message in the `.said` file next to it.
 //!
-//! To update the expected messages after an intended change: `UPDATE_GOLDEN=1 cargo test --test integration runs::scripts::`.
+//! To update the expected messages after an intended change: `UPDATE_EXPECT=1 cargo test --test integration runs::scripts::`.
 
 use crate::support::files;
 use quorum_script::{Runner, Script, Verdict};

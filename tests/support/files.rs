@@ -1,7 +1,6 @@
-//! Helpers for the fixtures and golden files in `tests/`. `UPDATE_GOLDEN=1` rewrites the golden files; use it only if
+//! Helpers for the fixtures and golden files in `tests/`. `UPDATE_EXPECT=1` rewrites the golden files; use it only if
 //! you can explain the change.
 
-use std::fmt::Write;
 use std::fs;
 use std::path::{Path, PathBuf};
 
@@ -43,39 +42,9 @@ pub fn stem(path: &Path) -> &str {
     stem.to_str().expect("the file name is UTF-8")
 }
 
-/// Asserts that `actual` equals the golden file at `path`, or rewrites the file if `UPDATE_GOLDEN` is set. A missing
+/// Asserts that `actual` equals the golden file at `path`, or rewrites the file if `UPDATE_EXPECT` is set. A missing
 /// file counts as empty.
 #[track_caller]
 pub fn compare(path: &Path, actual: &str) {
-    if std::env::var_os("UPDATE_GOLDEN").is_some() {
-        fs::write(path, actual).expect("the golden file is writable");
-    } else if let Some(difference) = diff(&fs::read_to_string(path).unwrap_or_default(), actual) {
-        panic!(
-            "{}:\n{difference}If you meant to change this, run the test again with UPDATE_GOLDEN=1.",
-            path.display()
-        );
-    }
-}
-
-/// Returns an excerpt around the first differing line, or `None` if the texts are equal.
-pub fn diff(expected: &str, actual: &str) -> Option<String> {
-    if expected == actual {
-        return None;
-    }
-    let mut text = String::new();
-    let expected: Vec<&str> = expected.split('\n').collect();
-    let actual: Vec<&str> = actual.split('\n').collect();
-    let pairs = expected.iter().zip(&actual);
-    let same = pairs.take_while(|(a, b)| a == b).count();
-    let from = same.saturating_sub(3);
-    for line in &expected[from..same] {
-        let _ = writeln!(text, "    {line}");
-    }
-    for line in expected.iter().skip(same).take(6) {
-        let _ = writeln!(text, "  - {line}");
-    }
-    for line in actual.iter().skip(same).take(6) {
-        let _ = writeln!(text, "  + {line}");
-    }
-    Some(text)
+    expect_test::expect_file![path].assert_eq(actual);
 }

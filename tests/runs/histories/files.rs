@@ -1,5 +1,5 @@
 //! Golden tests of `check-history` on the files in `tests/histories`. A history's folder names the expected result, and
-//! the `.said` file next to it holds the expected output. `UPDATE_GOLDEN=1` updates those files.
+//! the `.said` file next to it holds the expected output. `UPDATE_EXPECT=1` updates those files.
 
 use crate::support::files;
 use clap::Parser;

@@ -84,7 +84,7 @@ pub fn unwrap_line(line: &str) -> UnwrappedLine<'_> {
 
 /// Strips Markdown quote and code markers, and then applies [`strip_ansi_and_html`].
 fn strip_markdown(line: &str) -> Cow<'_, str> {
-    let line = line.trim_start_matches(['\u{feff}', ' ', '`']);
+    let line = line.trim_start_matches([' ', '`']);
     strip_ansi_and_html(line.strip_prefix("> ").unwrap_or(line))
 }
 
@@ -129,7 +129,7 @@ fn unwrap_layer(text: &str) -> Option<UnwrappedLine<'_>> {
     let (prefix, payload) = text.split_at(start);
     let mut found = parse_prefix(prefix);
     found.payload = if prefix.ends_with('"') {
-        split_csv_field(payload).0.into()
+        quoted_payload(payload).into()
     } else {
         payload.into()
     };
@@ -293,8 +293,8 @@ fn json_start(head: &[u8]) -> Option<usize> {
     })
 }
 
-/// Splits the text after a CSV field's opening quote into the field, in which quotes are doubled, and the rest.
-pub fn split_csv_field(text: &str) -> (String, &str) {
+/// Returns the text up to the closing quote. Inner quotes are doubled, and anything may follow.
+fn quoted_payload(text: &str) -> String {
     let mut at = 0;
     let end = loop {
         match text[at..].find('"') {
@@ -303,10 +303,7 @@ pub fn split_csv_field(text: &str) -> (String, &str) {
             None => break text.len(),
         }
     };
-    (
-        text[..end].replace("\"\"", "\""),
-        text.get(end + 1..).unwrap_or_default(),
-    )
+    text[..end].replace("\"\"", "\"")
 }
 
 /// Parses the prefix that a log collector put before an etcd log line, for metadata such as the host name and time.
@@ -386,7 +383,7 @@ mod tests {
             assert_unwraps(&line, ETCD_JSON_LINE, label, time);
         };
         check("", None, None);
-        check("\u{feff}\x1b[32m", None, None);
+        check("\x1b[32m", None, None);
         let syslog = "Dec  2 10:00:00 node-a etcd[123]: ";
         check(syslog, Some("node-a"), Some("10:00:00.000"));
         let iso_syslog = "2025-03-11T23:54:20.186394+01:00 node-a etcd[832]: ";

@@ -1,10 +1,8 @@
 //! Converts the exports of log servers to one JSON object per line: JSON arrays, the search results of Elasticsearch
 //! and Loki, and CSV with a header row.
 
-use super::envelope::{
-    MAX_LINE_BYTES, PAYLOAD_FIELDS, SOURCE_NAME_FIELDS, TIME_FIELDS, split_csv_field,
-};
-
+use super::envelope::{MAX_LINE_BYTES, PAYLOAD_FIELDS, SOURCE_NAME_FIELDS, TIME_FIELDS};
+use quorum_base::CsvReader;
 use serde_json::Value;
 
 /// The enclosing brackets of a stream's labels in Loki's response: `data.result[].stream`.
@@ -86,6 +84,7 @@ impl JsonExport {
 /// A converter for the rows of a CSV file.
 #[derive(Debug)]
 pub struct CsvExport {
+    reader: CsvReader,
     /// The lowercase column names.
     columns: Vec<String>,
     /// The start of a row that has a line break inside quotes.
@@ -95,12 +94,13 @@ pub struct CsvExport {
 impl CsvExport {
     /// Returns a converter if `header` names a column of log lines.
     pub fn detect(header: &str) -> Option<CsvExport> {
-        let columns: Vec<String> =
-            csv_fields(&header.trim_start_matches('\u{feff}').to_lowercase()).collect();
+        let mut reader = CsvReader::new(b',', true);
+        let columns = reader.records(&header.to_lowercase()).pop()?;
         let has_payload = columns
             .iter()
             .any(|name| PAYLOAD_FIELDS.contains(&&name[..]));
         (has_payload && columns.len() > 1).then_some(CsvExport {
+            reader,
             columns,
             row: String::new(),
         })
@@ -115,7 +115,8 @@ impl CsvExport {
         }
         let row = std::mem::take(&mut self.row);
         let mut fields: Vec<String> = Vec::new();
-        for (name, value) in self.columns.iter().zip(csv_fields(&row)) {
+        let values = self.reader.records(&row).pop().unwrap_or_default();
+        for (name, value) in self.columns.iter().zip(values) {
             let (key, text) = (
                 name.trim_start_matches("kubernetes."),
                 Value::from(value.trim_end()),
@@ -139,18 +140,4 @@ impl CsvExport {
     pub fn into_rest(self) -> String {
         self.row
     }
-}
-
-fn csv_fields(row: &str) -> impl Iterator<Item = String> {
-    let mut rest = Some(row);
-    std::iter::from_fn(move || {
-        let (quoted, after) = rest?
-            .strip_prefix('"')
-            .map_or((String::new(), rest?), split_csv_field);
-        let (plain, next) = after
-            .split_once(',')
-            .map_or((after, None), |(plain, next)| (plain, Some(next)));
-        rest = next;
-        Some(quoted + plain)
-    })
 }

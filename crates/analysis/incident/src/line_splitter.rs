@@ -4,10 +4,8 @@ use super::envelope::MAX_LINE_BYTES;
 use super::exports::{CsvExport, JsonExport};
 use flate2::write::MultiGzDecoder;
 use memchr::memchr2;
+use quorum_base::{BOM, Utf8Transcoder};
 use std::io::Write;
-
-/// A function that converts two bytes to a UTF-16 code unit, in little- or big-endian order.
-type Utf16UnitFn = fn([u8; 2]) -> u16;
 
 /// The callback that receives each complete line.
 type LineCallback<'a> = &'a mut dyn FnMut(&str);
@@ -17,10 +15,7 @@ pub struct LineSplitter {
     /// The file's first bytes, buffered until there are enough to detect gzip, the encoding and a JSON export.
     sniff_buffer: Vec<u8>,
     gzip: Option<MultiGzDecoder<Vec<u8>>>,
-    /// The text encoding, once detected. The inner `None` means UTF-8.
-    encoding: Option<Option<Utf16UnitFn>>,
-    /// The first byte of a UTF-16 code unit that was split between two chunks.
-    odd_byte: Vec<u8>,
+    transcoder: Utf8Transcoder,
     partial_line: Vec<u8>,
     /// The scanner for a JSON export, once detected. The inner `None` means that the file has one entry per line.
     json: Option<Option<JsonExport>>,
@@ -99,19 +94,10 @@ impl LineSplitter {
     }
 
     fn decode(&mut self, bytes: &[u8], emit: LineCallback<'_>) {
-        if bytes.is_empty() {
-            return;
+        if !bytes.is_empty() {
+            let bytes = self.transcoder.convert(bytes);
+            self.split_lines(&bytes, emit);
         }
-        let Some(unit) = *self.encoding.get_or_insert_with(|| detect_encoding(bytes)) else {
-            return self.split_lines(bytes, emit);
-        };
-        let mut buffer = std::mem::take(&mut self.odd_byte);
-        buffer.extend_from_slice(bytes);
-        let (pairs, half) = buffer.as_chunks::<2>();
-        self.odd_byte = half.to_vec();
-        let units: Vec<u16> = pairs.iter().copied().map(unit).collect();
-        // A surrogate pair that is split between chunks gets garbled. Log analysis doesn't need such characters.
-        self.split_lines(String::from_utf16_lossy(&units).as_bytes(), emit);
     }
 
     fn split_lines(&mut self, mut bytes: &[u8], emit: LineCallback<'_>) {
@@ -144,12 +130,11 @@ impl LineSplitter {
     }
 
     fn emit_line(&mut self, line: &[u8], emit: LineCallback<'_>) {
-        let line = match std::str::from_utf8(line) {
-            // Text copied from a web page may contain non-breaking spaces.
-            Ok(line) if !line.is_ascii() => line.replace('\u{a0}', " ").into(),
-            Ok(line) => line.into(),
-            Err(_) => String::from_utf8_lossy(line),
-        };
+        let mut line = String::from_utf8_lossy(line);
+        // Text copied from a web page may contain non-breaking spaces. Concatenated files each have a byte-order mark.
+        if !line.is_ascii() {
+            line = line.trim_start_matches(BOM).replace('\u{a0}', " ").into();
+        }
         if let Some(csv) = &mut self.csv {
             return emit(&csv.convert(&line));
         }
@@ -160,15 +145,6 @@ impl LineSplitter {
         }
         let is_header = self.csv.is_some() || !self.has_first_line;
         emit(if is_header { "" } else { &line });
-    }
-}
-
-/// Detects UTF-16 from a byte order mark or from the zero byte of an initial ASCII character. `None` means UTF-8.
-fn detect_encoding(head: &[u8]) -> Option<Utf16UnitFn> {
-    match head {
-        [0xff, 0xfe, ..] | [1..=255, 0, ..] => Some(u16::from_le_bytes),
-        [0xfe, 0xff, ..] | [0, 1..=255, ..] => Some(u16::from_be_bytes),
-        _ => None,
     }
 }
 
@@ -203,9 +179,7 @@ mod tests {
         ];
         for bytes in &forms {
             for step in [1, 2, 3, 7, 1_000] {
-                let found = split_in_chunks(bytes, step);
-                let lines = found.iter().map(|line| line.trim_start_matches('\u{feff}'));
-                assert_eq!(lines.collect::<Vec<_>>(), expected);
+                assert_eq!(split_in_chunks(bytes, step), expected);
             }
         }
     }

@@ -5,7 +5,7 @@ use super::{finding::LineRef, observations::Observations, warnings::WarningGroup
 use base64ct::{Base64UrlUnpadded, Encoding};
 use miniz_oxide::deflate::compress_to_vec;
 use miniz_oxide::inflate::decompress_to_vec_with_limit;
-use quorum_base::SharedSort;
+use quorum_base::{BOM, SharedSort};
 
 /// The first line of a saved file.
 const FILE_HEADER: &str = "quorum incident 1\n";
@@ -74,15 +74,19 @@ impl Incident {
 
     fn from_json(json: &[u8]) -> Option<Incident> {
         let mut incident: Incident = serde_json::from_slice(json).ok()?;
-        incident.migrate_observations();
+        incident.migrate();
         incident.is_valid().then_some(incident)
     }
 
     /// Moves the observations that earlier releases stored in `quotes` to their field.
-    fn migrate_observations(&mut self) {
+    fn migrate(&mut self) {
         let json = self.quotes.remove("observations");
         if let Some(observations) = json.and_then(|json| serde_json::from_str(&json).ok()) {
             self.observations = observations;
+        }
+        // Those releases also quoted a file's first line with its byte-order mark.
+        for line in self.quotes.values_mut().filter(|it| it.starts_with(BOM)) {
+            line.drain(..BOM.len_utf8());
         }
         // The oldest form lists only unrecognized warnings: the key `0:17×5` is file 0, line 17, logged 5 times.
         let counted = self.quotes.extract_if(.., |key, _| key.contains('×'));

@@ -5,6 +5,7 @@ use super::sentences::{self, FindingText};
 use super::stamp::{self, Timestamp, format_time};
 use super::state_timeline::{MemberState, clip_intervals};
 use super::{Finding, FindingKind, Incident, LineRef};
+use quorum_base::escape_markup;
 use quorum_words::tr;
 use std::fmt::Write;
 
@@ -45,9 +46,9 @@ pub fn markdown(incident: &Incident) -> String {
 
 /// Renders the report as a self-contained HTML page.
 pub fn html(incident: &Incident) -> String {
-    let title = escape_html(&title(incident));
-    let [seen, writes] = summary_lines(incident).map(|text| escape_html(&text));
-    let [heading, warnings] = warnings_section(incident).map(|text| escape_html(&text));
+    let title = escape_markup(&title(incident));
+    let [seen, writes] = summary_lines(incident).map(|text| escape_markup(&text));
+    let [heading, warnings] = warnings_section(incident).map(|text| escape_markup(&text));
     let mut text = format!(
         "<!doctype html>\n<meta charset=\"utf-8\">\n<meta name=\"viewport\" content=\"width=device-width\">\n<title>{title}</title>\n<style>{CSS}</style>\n<h1>{title}</h1>\n<p>{seen}</p>\n<p><b>{writes}</b></p>\n<p>{heading}</p>\n<pre>{warnings}</pre>\n{}<ol>\n",
         render_svg_timeline(incident)
@@ -59,12 +60,12 @@ pub fn html(incident: &Incident) -> String {
             item.advice,
             quotes.join("\n"),
         ]
-        .map(|text| escape_html(&text));
+        .map(|text| escape_markup(&text));
         text += &format!("<li><b>{what}</b> {then}\n<p>{next}</p>\n<pre>{quotes}</pre>\n");
     }
     text += "</ol>\n<ul>\n";
     for remark in sentences::log_caveats(incident) {
-        let _ = writeln!(text, "<li>{}", escape_html(&remark));
+        let _ = writeln!(text, "<li>{}", escape_markup(&remark));
     }
     text + "</ul>\n"
 }
@@ -119,12 +120,6 @@ fn findings_with_quotes(incident: &Incident) -> Vec<(FindingText, Vec<String>)> 
         items.push((group.text, lines.map(quote).collect()));
     }
     items
-}
-
-fn escape_html(text: &str) -> String {
-    text.replace('&', "&amp;")
-        .replace('<', "&lt;")
-        .replace('>', "&gt;")
 }
 
 /// Returns the start and end of the report's timeline, which spans all detected problems plus a margin. If no problem
@@ -203,7 +198,7 @@ fn render_svg_timeline(incident: &Incident) -> String {
         format_time(to, 1)
     );
     for ((member, lane), row) in incident.members.iter().zip(&incident.lanes).zip(1..) {
-        let (y, name) = (row * ROW_HEIGHT_PX, escape_html(&member.name));
+        let (y, name) = (row * ROW_HEIGHT_PX, escape_markup(&member.name));
         let _ = writeln!(text, "<text x=\"0\" y=\"{}\">{name}</text>", y + 14);
         for (start, end, standing) in clip_intervals(lane, (from, to)) {
             let (_, colour, name) = state_style(standing);

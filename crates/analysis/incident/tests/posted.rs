@@ -1,6 +1,6 @@
 //! Golden test of the summaries of short log excerpts like those that users post, each with one fault or log format.
 //!
-//! `UPDATE_GOLDEN=1` regenerates `posted/said.txt`. Check that you can explain each change.
+//! `UPDATE_EXPECT=1` regenerates `posted/said.txt`. Check that you can explain each change.
 
 use crate::support;
 use quorum_incident::sentences;
@@ -46,10 +46,5 @@ fn posted_logs_match_golden_summaries() {
             actual += &format!("  {text} {}\n", line.number);
         }
     }
-    let golden = folder.join("said.txt");
-    if std::env::var_os("UPDATE_GOLDEN").is_some() {
-        fs::write(golden, actual).unwrap();
-        return;
-    }
-    assert_eq!(fs::read_to_string(golden).unwrap(), actual);
+    expect_test::expect_file![folder.join("said.txt")].assert_eq(&actual);
 }

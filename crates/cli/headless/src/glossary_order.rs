@@ -2,11 +2,12 @@
 //! order listed in `course.json`. That file divides the course into parts. A student can take any part right after the
 //! first, so a part may rely only on the first part and on its own earlier lessons.
 
+use crate::read_text;
 use quorum_lesson_view::premature_terms;
-use quorum_lessons::{Lesson, Lint};
+use quorum_lessons::{Lesson, Lint, MAX_LESSON_BYTES};
 use quorum_words::{Language, set_language};
 use serde::Deserialize;
-use std::fs;
+use std::io;
 use std::path::{Path, PathBuf};
 
 #[derive(Deserialize)]
@@ -29,8 +30,9 @@ struct LessonFile {
 /// # Errors
 /// Returns a message if `course.json` is invalid.
 pub(super) fn check_glossary_order(folder: &Path) -> Result<Vec<String>, String> {
+    let read = |path: &PathBuf| read_text(path, &mut io::empty(), MAX_LESSON_BYTES);
     let index = folder.join("course.json");
-    let Ok(json) = fs::read_to_string(&index) else {
+    let Ok(json) = read(&index) else {
         return Ok(Vec::new());
     };
     let parts: Vec<Part> = serde_json::from_str(&json).map_err(|error| {
@@ -40,18 +42,18 @@ pub(super) fn check_glossary_order(folder: &Path) -> Result<Vec<String>, String>
     let mut notes = Vec::new();
     for language in Language::ALL {
         set_language(language);
-        let read = |(part, name): (usize, &String)| {
+        let load = |(part, name): (usize, &String)| {
             let path = folder.join(name).join(format!("{}.md", language.code()));
             Some(LessonFile {
                 part,
                 name: name.clone(),
-                lesson: Lesson::parse(&fs::read_to_string(&path).ok()?).ok()?,
+                lesson: Lesson::parse(&read(&path).ok()?).ok()?,
                 path,
             })
         };
         let names = parts.iter().enumerate();
         let names = names.flat_map(|(i, part)| part.lessons.iter().map(move |name| (i, name)));
-        let files: Vec<LessonFile> = names.filter_map(read).collect();
+        let files: Vec<LessonFile> = names.filter_map(load).collect();
         notes.extend((0..parts.len()).flat_map(|part| check_part(&files, part)));
     }
     set_language(Language::English);

@@ -26,7 +26,7 @@ mod step_down;
 pub use etcdctl::transcript as run_etcdctl_session;
 
 use clap::{Parser, Subcommand, ValueEnum};
-use quorum_base::{NotText, decode_text};
+use quorum_base::{InvalidText, decode_text};
 use std::error::Error;
 use std::io::{self, Read, Write};
 use std::path::{Path, PathBuf};
@@ -189,6 +189,10 @@ fn read_text(path: &PathBuf, input: &mut impl Read, limit: usize) -> Result<Stri
         let message = format!("{name} exceeds the limit of {limit} bytes; split it");
         return Err(message);
     }
-    decode_text(bytes)
-        .map_err(|NotText(at)| format!("{name} is not valid UTF-8 at byte {at}; save it as UTF-8"))
+    decode_text(bytes).map_err(|error| match error {
+        InvalidText::Utf8(at) => {
+            format!("{name} is not valid UTF-8 at byte {at}; save it as UTF-8")
+        }
+        InvalidText::Utf16 => format!("{name} is not valid UTF-16; save it as UTF-8"),
+    })
 }

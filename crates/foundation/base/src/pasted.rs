@@ -48,8 +48,9 @@ pub fn is_odd_space(c: char) -> bool {
     is_invisible(c) || c.is_whitespace() && !c.is_ascii()
 }
 
-fn is_invisible(c: char) -> bool {
-    matches!(c, '\u{ad}' | '\u{200b}' | '\u{2060}' | '\u{feff}')
+/// Returns whether `c` has no width, and no meaning in pasted text.
+pub fn is_invisible(c: char) -> bool {
+    matches!(c, '\u{ad}' | '\u{200b}' | '\u{2060}' | crate::encoding::BOM)
 }
 
 /// Returns whether `line` is a Markdown code fence, which opens or closes a code block.

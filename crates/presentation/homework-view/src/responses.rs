@@ -2,7 +2,7 @@
 
 use super::link_scanner::find_links;
 use super::timestamps::{self, DateTime};
-use csv_core::{ReadFieldResult, ReaderBuilder};
+use quorum_base::CsvReader;
 use quorum_lessons::Homework;
 
 /// Words that identify the heading of a student name column. Any other word in the heading must be in
@@ -39,7 +39,6 @@ pub(super) struct FormResponse {
 }
 
 pub(super) fn parse_responses(text: &str) -> Vec<FormResponse> {
-    let text = text.trim_start_matches('\u{feff}');
     let Some(records) = parse_table(text) else {
         return responses_from_links(text);
     };
@@ -160,28 +159,11 @@ fn parse_table(text: &str) -> Option<Vec<Vec<String>>> {
 }
 
 fn parse_csv(text: &str, delimiter: u8, has_quotes: bool) -> Vec<Vec<String>> {
-    let mut reader = ReaderBuilder::new()
-        .delimiter(delimiter)
-        .quoting(has_quotes)
-        .build();
-    let (mut input, mut cell, mut length) = (text.as_bytes(), vec![0; text.len() + 1], 0);
-    let (mut records, mut record) = (Vec::new(), Vec::new());
-    loop {
-        let (result, read, written) = reader.read_field(input, &mut cell[length..]);
-        (input, length) = (&input[read..], length + written);
-        match result {
-            ReadFieldResult::InputEmpty => {}
-            ReadFieldResult::Field { record_end } => {
-                let bytes = &cell[..std::mem::take(&mut length)];
-                record.push(String::from_utf8_lossy(bytes).trim().to_owned());
-                if record_end {
-                    records.push(std::mem::take(&mut record));
-                }
-            }
-            // The output is never full, because no cell is longer than the text.
-            ReadFieldResult::End | ReadFieldResult::OutputFull => return records,
-        }
-    }
+    let records = CsvReader::new(delimiter, has_quotes)
+        .records(text)
+        .into_iter();
+    let trimmed = |record: Vec<String>| record.iter().map(|it| it.trim().to_owned()).collect();
+    records.map(trimmed).collect()
 }
 
 /// Returns the index of the header row. That row must precede the first row with a submission link, have the same

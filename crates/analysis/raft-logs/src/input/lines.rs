@@ -15,7 +15,8 @@ pub(super) struct Lines {
 impl Lines {
     pub fn new(text: &str) -> Lines {
         let text = text
-            .replace(['\u{feff}', '\u{200b}', '"', '\'', '“', '”'], "")
+            .replace(quorum_base::pasted::is_invisible, "")
+            .replace(['"', '\'', '“', '”'], "")
             .replace("\r\n", "\n")
             .replace('│', "|");
         let has_labels = text.contains(char::is_alphabetic);

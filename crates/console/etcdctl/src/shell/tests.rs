@@ -104,9 +104,9 @@ mod bash_parity {
         }
     }
 
-    /// Compares a golden file with real bash's output. `UPDATE_GOLDEN=1` rewrites the file, filling in new `$ ` lines.
+    /// Compares a golden file with real bash's output. `UPDATE_EXPECT=1` rewrites the file, filling in new `$ ` lines.
     fn compare_with_bash(table: &str, tools: &str) {
-        let mut text = std::fs::read_to_string(golden_path(table)).unwrap();
+        let text = std::fs::read_to_string(golden_path(table)).unwrap();
         let entries = parse_golden(&text);
         let folder = std::env::temp_dir().join(format!("quorum-{table}-{}", std::process::id()));
         std::fs::create_dir_all(&folder).unwrap();
@@ -137,17 +137,12 @@ mod bash_parity {
         let found = pairs.map(|&[output, status]| format_result(output.to_owned(), status));
         let found: Vec<String> = found.collect();
         assert_eq!(found.len(), entries.len(), "{stdout}");
-        if std::env::var_os("UPDATE_GOLDEN").is_some() {
-            let header = text.lines().take_while(|line| line.starts_with('#'));
-            text = header.map(|line| format!("{line}\n")).collect();
-            for ((command, _), found) in entries.iter().zip(&found) {
-                let _ = write!(text, "$ {}\n{found}", command.replace('\n', "\n> "));
-            }
-            return std::fs::write(golden_path(table), text).unwrap();
+        let header = text.lines().take_while(|line| line.starts_with('#'));
+        let mut actual: String = header.map(|line| format!("{line}\n")).collect();
+        for ((command, _), found) in entries.iter().zip(&found) {
+            let _ = write!(actual, "$ {}\n{found}", command.replace('\n', "\n> "));
         }
-        for ((command, expected), found) in entries.iter().zip(&found) {
-            assert_eq!(expected, found, "$ {command}");
-        }
+        expect_test::expect_file![golden_path(table)].assert_eq(&actual);
     }
 }
 

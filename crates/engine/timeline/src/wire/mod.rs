@@ -23,6 +23,7 @@ mod session_codec;
 pub use error::OpenError;
 
 use super::saved::Saved;
+use quorum_base::BOM;
 
 /// The version of the format in which sessions are saved to links and files.
 pub const FORMAT_VERSION: u32 = 1;
@@ -52,7 +53,7 @@ const URL_FRAGMENT_KEY: &str = "r=";
 /// Text that starts with the header of a saved file counts even if the rest is corrupt. Other multi-line text doesn't
 /// count, even if it contains a link.
 pub fn is_recording(text: &str) -> bool {
-    let text = text.trim_start_matches('\u{feff}').trim();
+    let text = text.trim_start_matches(BOM).trim();
     text.starts_with(FILE_HEADER) || !text.contains('\n') && Saved::from_text(text).is_ok()
 }
 
@@ -102,7 +103,7 @@ impl Saved {
         if text.len() > MAX_TEXT {
             return Err(OpenError::TooLong);
         }
-        let text = text.trim_start_matches('\u{feff}').trim();
+        let text = text.trim_start_matches(BOM).trim();
         if text.is_empty() {
             return Err(OpenError::Empty);
         }

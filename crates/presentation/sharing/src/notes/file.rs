@@ -3,6 +3,7 @@
 use super::exported_image::{EarlierExport, IMAGE_FOLDER_END, stem_of};
 use super::file_names::{distinct_stem, file_stem};
 use super::rewrite::{IllustratedBlock, with_images};
+use quorum_base::BOM;
 use quorum_view::scenarios::{BlockReview, CodeBlock, find_code_blocks};
 use quorum_words::tr;
 
@@ -66,7 +67,9 @@ impl BlockImage {
 pub struct NotesFile {
     pub name: String,
     pub blocks: Vec<CodeBlock>,
-    /// The file's bytes, with its byte-order mark and its line endings.
+    /// The byte-order mark, if the file has one. The export keeps it.
+    bom: String,
+    /// The rest of the file, with its own line endings.
     text: String,
 }
 
@@ -103,7 +106,8 @@ impl NotesFile {
         let text = String::from_utf8(bytes)
             .ok()
             .filter(|it| !it.contains('\0'));
-        let text = text.ok_or_else(|| tr!("notes.file.not-utf8", file = name))?;
+        let mut bom = text.ok_or_else(|| tr!("notes.file.not-utf8", file = name))?;
+        let text = bom.split_off(bom.len() - bom.trim_start_matches(BOM).len());
         let blocks = find_code_blocks(&text);
         match blocks.len() {
             0 => Err(tr!("notes.file.no-blocks", file = name)),
@@ -111,6 +115,7 @@ impl NotesFile {
                 // A name from another system may have a character that separates folders in a zip.
                 name: name.replace(['/', '\\'], "-"),
                 blocks,
+                bom,
                 text,
             }),
             n => Err(tr!(
@@ -132,7 +137,7 @@ impl NotesFile {
 
     /// Returns whether the file consists of exactly these bytes.
     pub fn has_content(&self, bytes: &[u8]) -> bool {
-        self.text.as_bytes() == bytes
+        bytes.strip_prefix(self.bom.as_bytes()) == Some(self.text.as_bytes())
     }
 
     /// Each file has a folder of its own, so the same title in the notes beside it overwrites nothing.
@@ -206,6 +211,6 @@ impl NotesFile {
                 alt,
             })
         });
-        with_images(&self.text, blocks)
+        self.bom.clone() + &with_images(&self.text, blocks)
     }
 }

@@ -92,7 +92,7 @@ impl Line<'_> {
         let (before, rest) = text.split_at(offset);
         let (above, markers) = before.rsplit_once(['\n', '\r']).unwrap_or(("", before));
         let mut margin = String::new();
-        for character in markers.trim_start_matches('\u{feff}').chars() {
+        for character in markers.chars() {
             if "> \t".contains(character) {
                 margin.push(character);
             } else {

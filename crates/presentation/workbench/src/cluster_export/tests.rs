@@ -1,6 +1,6 @@
 //! Golden-file and shell-injection tests of the cluster export.
 //!
-//! `UPDATE_GOLDEN=1` regenerates the golden files in `tests/real`.
+//! `UPDATE_EXPECT=1` regenerates the golden files in `tests/real`.
 
 use super::*;
 use crate::topology::{Arrangement, Placement};
@@ -21,12 +21,7 @@ fn assert_golden(name: &str, text: &str) {
     let path = Path::new(concat!(env!("CARGO_MANIFEST_DIR"), "/../../.."))
         .join("tests/real")
         .join(name);
-    if std::env::var_os("UPDATE_GOLDEN").is_some() {
-        std::fs::create_dir_all(path.parent().unwrap()).unwrap();
-        std::fs::write(&path, text).unwrap();
-    }
-    let expected = std::fs::read_to_string(&path).unwrap_or_default();
-    assert_eq!(text, expected, "{name}");
+    expect_test::expect_file![path].assert_eq(text);
 }
 
 /// Concatenates the export's notes and files, for comparison with a golden file.

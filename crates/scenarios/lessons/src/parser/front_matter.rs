@@ -21,7 +21,7 @@ impl Parser<'_> {
     /// Parses the front matter. Also returns the byte offset at which the lesson's body starts.
     pub(crate) fn parse_front_matter(&mut self) -> (FrontMatter, usize) {
         let lines = self.source.text.lines().count();
-        let is_fence = |line: &str| line.trim_start_matches('\u{feff}').trim_end() == "---";
+        let is_fence = |line: &str| line.trim_end() == "---";
         // Allow leading blank lines, which stop static site generators from treating the front matter as their own.
         let top = (1..=lines).find(|line| !self.source.line(*line).trim().is_empty());
         let top = top.unwrap_or(1);

@@ -153,15 +153,14 @@ fn with_lf_for_lone_cr(markdown: &str) -> String {
     lines.join("\r\n")
 }
 
-/// Returns the offset after the byte-order mark, and after any front matter in YAML or TOML.
+/// Returns the offset after any front matter in YAML or TOML.
 fn body_start(text: &str) -> usize {
-    let start = text.len() - text.trim_start_matches('\u{feff}').len();
-    let mut lines = text[start..].split_inclusive('\n');
+    let mut lines = text.split_inclusive('\n');
     let first = lines.next().unwrap_or_default();
-    let (marker, mut end) = (first.trim_end(), start + first.len());
+    let (marker, mut end) = (first.trim_end(), first.len());
     // With a blank line after it, `---` is a rule or the border of a slide.
     if !["---", "+++"].contains(&marker) || text[end..].starts_with(['\r', '\n']) {
-        return start;
+        return 0;
     }
     for line in lines {
         end += line.len();
@@ -169,7 +168,7 @@ fn body_start(text: &str) -> usize {
             return end;
         }
     }
-    start
+    0
 }
 
 /// Returns the offset of the line ending of the line that has the byte at `offset`.
@@ -197,7 +196,7 @@ mod tests {
 
     #[test]
     fn blocks_are_found_in_lists_and_quotes_but_not_in_other_fences() {
-        let markdown = "\u{feff}```quorum\na\n```\n\n- item\n\n  ~~~quorum title\n  b\n\n  c\n  ~~~\n\n> ```{.quorum}\n> d\n> ```\n\n````md\n```quorum\nno\n```\n````\n\n```quorums\nno\n```\n```quorum\ne";
+        let markdown = "```quorum\na\n```\n\n- item\n\n  ~~~quorum title\n  b\n\n  c\n  ~~~\n\n> ```{.quorum}\n> d\n> ```\n\n````md\n```quorum\nno\n```\n````\n\n```quorums\nno\n```\n```quorum\ne";
         for ending in ["\n", "\r\n", "\r"] {
             let blocks = find_code_blocks(&markdown.replace('\n', ending));
             let found: Vec<_> = blocks.iter().map(|it| (it.line, &it.script[..])).collect();

@@ -273,7 +273,7 @@ mod tests {
         load_recording(all.find(|scenario| scenario.name == name).unwrap()).unwrap()
     }
 
-    /// `UPDATE_GOLDEN=1` regenerates the `.played` files, which is needed whenever a script produces a different run.
+    /// `UPDATE_EXPECT=1` regenerates the `.played` files, which is needed whenever a script produces a different run.
     #[test]
     fn stored_recordings_match_scripts() {
         for scenario in SCENARIOS {
@@ -281,11 +281,7 @@ mod tests {
             let (mut session, written) = record_script(scenario.script);
             let file = format!("crates/scenarios/script/src/scenarios/{name}.played");
             let file = Path::new(concat!(env!("CARGO_MANIFEST_DIR"), "/../../..")).join(file);
-            if std::env::var_os("UPDATE_GOLDEN").is_some() {
-                std::fs::write(file, written).unwrap();
-                continue;
-            }
-            assert_eq!(std::fs::read_to_string(file).unwrap(), written);
+            expect_test::expect_file![file].assert_eq(&written);
             let (mut shown, timeline) = load_recording(scenario).unwrap();
             assert_eq!(shown.position(), Position::START);
             assert!(!shown.is_live(), "the playhead is at the start");
