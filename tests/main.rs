@@ -6,6 +6,7 @@
 
 mod architecture;
 mod docs;
+mod facade;
 mod faq;
 mod lessons;
 mod reference;

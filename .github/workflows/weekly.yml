@@ -13,7 +13,7 @@ jobs:
       fail-fast: false
       matrix:
         suites:
-          - public-api released documentation
+          - public-api documentation
           - clippy-wasm wasm puzzles
           - native chaos-soak narrator-release
           - clippy-comparison comparison-release
@@ -24,7 +24,7 @@ jobs:
     steps:
       - uses: actions/checkout@v7
         with:
-          # The compatibility checks read the released commits.
+          # The API check reads the released commit.
           fetch-depth: 0
       - name: Install the tested Rust version, which the public API check needs
         run: |

@@ -1,25 +1,22 @@
-// Compares the public API of the library crates with the released one: nothing may break, and only the stable crates may grow.
+// Checks that the library still has the API that the last release documented, and that the release's examples still run.
 
-import { existsSync, mkdirSync, readdirSync, readFileSync, rmSync } from 'node:fs';
+import { copyFileSync, mkdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
 
-import { pathProblems } from './api-paths.mjs';
-
 /** @import { Result, Stage } from '../stages.mjs' */
+/** @typedef {{ index: Record<string, { name: string, docs: string | null, inner: object }> }} Rustdoc */
 
-/** The last release, which is the baseline of cargo-semver-checks. */
+/** The last release, which is the baseline. */
 const RELEASE = '30e06466';
-/** The release that fixes the API of the internal crates, and the last one whose hidden items are offered. It never advances. */
-const FROZEN = '551ebc13';
-/** The internal crates that are no longer compared. */
-const UNCHECKED = new Set(['quorum_homework_view', 'quorum_incident_view', 'quorum_view']);
+/** The stable crates. Of the others, the library has only the types that `src/lib.rs` names. */
+const STABLE_CRATES = ['raft', 'kv', 'cluster', 'timeline', 'script', 'check'];
 /** The sentence by which an enum's documentation allows new variants. */
 const MAY_GROW = 'Later versions may add variants';
 const folder = path.resolve('target/public-api');
 
 /**
  * Lists the enums of a crate that are documented to grow.
- * @param {{ index: Record<string, { name: string, docs: string | null, inner: object }> }} rustdoc The crate's rustdoc JSON.
+ * @param {Rustdoc} rustdoc The crate's rustdoc JSON.
  * @returns {string[]} Their names, except names that another enum of the crate shares: the report does not tell those apart.
  */
 export function growingEnums({ index }) {
@@ -28,23 +25,23 @@ export function growingEnums({ index }) {
 }
 
 /**
- * Looks up the current name of a released type, which the report uses. The old name is a `pub use New as Old`.
- * @param {string} name
- * @param {{ index: Record<string, { inner: { use?: { name: string, source: string } } }> }} rustdoc The crate's current rustdoc JSON.
- * @returns {string}
+ * Lists the types that the facade re-exports from each internal crate.
+ * @param {string} facade The source of `src/lib.rs`.
+ * @returns {Map<string, string[]>}
  */
-export function currentName(name, { index }) {
-  const sources = Object.values(index).flatMap(({ inner }) => (inner.use?.name === name ? inner.use.source.split('::').slice(-1) : []));
-  return sources.find((source) => source !== name) ?? name;
+export function exportedTypes(facade) {
+  const exports = Map.groupBy(facade.matchAll(/pub use quorum_(\w+)::([^;*]+);/g), ([, crate]) => crate);
+  return new Map([...exports].map(([crate, matches]) => [crate, matches.flatMap(([, , names]) => names.match(/\b[A-Z]\w*/g) ?? [])]));
 }
 
 /**
  * Extracts the breaking changes from a report of cargo-semver-checks.
  * @param {Result} report
  * @param {string[]} growing The enums that may get new variants.
+ * @param {string[]} [types] The types to report on. The default is the whole crate.
  * @returns {string[]}
  */
-export function breakingChanges({ ok, output }, growing) {
+export function breakingChanges({ ok, output }, growing, types) {
   const changes = output.split(/^--- failure /m).slice(1).flatMap((section) => {
     const lint = section.slice(0, section.indexOf(':'));
     const items = /^Failed in:\n((?: {2}\S.*\n)+)/m.exec(section)?.[1].trim().split(/\n +/) ?? [section];
@@ -53,69 +50,79 @@ export function breakingChanges({ ok, output }, growing) {
   if (!ok && changes.length === 0) return [output];
   return changes
     .filter(({ lint, item }) => lint !== 'enum_variant_added' || !growing.some((name) => item.startsWith(`variant ${name}:`)))
+    .filter(({ item }) => types?.some((name) => new RegExp(`\\b${name}\\b`).test(item)) ?? true)
     .map(({ lint, item }) => `${lint}: ${item}`);
 }
 
 /**
- * Writes the rustdoc JSON of all crates of a checkout to `<target>/doc`. cargo-semver-checks could do that itself, but it would
- * compile the dependencies once per crate and ignore Cargo.lock. Without default features, this leaves out the app in `quorum::ui`.
+ * Writes the rustdoc JSON of some crates of a checkout to `<target>/doc`. cargo-semver-checks could do that itself, but it would
+ * compile the dependencies once per crate and ignore Cargo.lock.
  * @param {Stage} stage
+ * @param {string[]} crates
  * @param {string} checkout
  * @param {string} target
  */
-function document(stage, checkout, target) {
+function document(stage, crates, checkout, target) {
   const RUSTDOCFLAGS = '-Zunstable-options --output-format=json --document-private-items --document-hidden-items --cap-lints=allow';
-  const command = ['cargo', 'doc', '--lib', '--no-deps', '--locked', '--no-default-features', '--manifest-path', `${checkout}/Cargo.toml`];
+  const packages = crates.map((crate) => `--package=quorum-${crate.replaceAll('_', '-')}`);
+  const command = ['cargo', 'doc', '--lib', '--no-deps', '--locked', ...packages, '--manifest-path', `${checkout}/Cargo.toml`];
   return stage.run([...command, '--target-dir', target], { env: { RUSTC_BOOTSTRAP: '1', RUSTDOCFLAGS } });
 }
 
 /**
- * Unpacks a commit and writes its rustdoc JSON to `<commit>-target/doc`.
+ * Builds the release's example and doc tests as an outside program that depends on this checkout, and runs them.
  * @param {Stage} stage
- * @param {string} commit
+ * @param {string} checkout The release's files.
+ * @param {Rustdoc[]} rustdocs The release's documentation.
  */
-async function documentCommit(stage, commit) {
-  const checkout = path.join(folder, commit);
-  mkdirSync(checkout, { recursive: true });
-  const unpack = 'git cat-file -e "$1" && git archive "$1" | tar -x -C "$2" || { echo "Run git fetch --unshallow."; exit 1; }';
-  const result = await stage.run(['sh', '-c', unpack, 'sh', commit, checkout]);
-  return result.ok ? document(stage, checkout, `${checkout}-target`) : result;
+function runReleasedExamples(stage, checkout, rustdocs) {
+  const program = `${folder}/program`;
+  mkdirSync(`${program}/src`, { recursive: true });
+  const crates = [...readFileSync('Cargo.toml', 'utf8').matchAll(/^(quorum-[\w-]+) = \{ path = "(.+)" \}/gm)];
+  const dependencies = [['', 'quorum', '.'], ...crates].map(([, name, at]) => `${name} = { path = ${JSON.stringify(path.resolve(at))} }`);
+  const manifest = ['[workspace]', '[package]', 'name = "program"', 'edition = "2024"', '[dependencies]', ...dependencies];
+  writeFileSync(`${program}/Cargo.toml`, manifest.join('\n'));
+  const docs = rustdocs.flatMap(({ index }) => Object.values(index).flatMap((item) => (item.docs?.includes('```') ? item.docs : [])));
+  writeFileSync(`${program}/src/lib.rs`, docs.map((text, i) => `${text.replaceAll(/^/gm, '/// ')}\npub struct Example${i};\n`).join(''));
+  copyFileSync(`${checkout}/examples/partition.rs`, `${program}/src/main.rs`);
+  copyFileSync('Cargo.lock', `${program}/Cargo.lock`);
+  return stage.run(['sh', '-ec', 'cd "$1"; cargo run; cargo test --doc', 'sh', program], { env: { CARGO_PROFILE_DEV_DEBUG: 'false' } });
 }
-
-/** @param {string} file */
-const readJson = (file) => (existsSync(file) ? JSON.parse(readFileSync(file, 'utf8')) : undefined);
 
 /**
  * @param {Stage} stage
  * @returns {Promise<Result>}
  */
 export async function checkPublicApi(stage) {
-  const targets = [`${FROZEN}-target`, `${RELEASE}-target`, 'current'].map((name) => path.join(folder, name));
-  // A crate that no longer exists must not leave its old file behind.
-  rmSync(`${folder}/current/doc`, { recursive: true, force: true });
-  for (const prepare of [
-    ...[...new Set([FROZEN, RELEASE])].map((commit) => () => documentCommit(stage, commit)),
-    () => document(stage, '.', `${folder}/current`),
+  const types = exportedTypes(readFileSync('src/lib.rs', 'utf8'));
+  const crates = [...STABLE_CRATES, ...types.keys()];
+  const [checkout, released, current] = [RELEASE, `${RELEASE}-target`, 'current'].map((name) => path.join(folder, name));
+  /** @type {(target: string, crate: string) => string} */
+  const file = (target, crate) => `${target}/doc/quorum_${crate}.json`;
+  /** @type {(crate: string) => Rustdoc} */
+  const baseline = (crate) => JSON.parse(readFileSync(file(released, crate), 'utf8'));
+  mkdirSync(checkout, { recursive: true });
+  rmSync(`${current}/doc`, { recursive: true, force: true });
+  const unpack = 'git cat-file -e "$1" && git archive "$1" | tar -x -C "$2" || { echo "Run git fetch --unshallow."; exit 1; }';
+  for (const step of [
+    () => stage.run(['sh', '-c', unpack, 'sh', RELEASE, checkout]),
+    () => document(stage, crates, checkout, released),
+    () => document(stage, crates, '.', current),
+    () => runReleasedExamples(stage, checkout, STABLE_CRATES.map(baseline)),
     () => stage.run(['scripts/install/semver-checks']),
   ]) {
-    const result = await prepare();
+    const result = await step();
     if (!result.ok) return result;
   }
 
-  const files = targets.map((target) => readdirSync(`${target}/doc`).filter((name) => name.endsWith('.json')));
-  const problems = files.some((names) => names.length === 0) ? ['rustdoc wrote no JSON.'] : [];
-  for (const file of new Set(files.flat())) {
-    const crate = path.basename(file, '.json');
-    if (UNCHECKED.has(crate)) continue;
+  const problems = [];
+  for (const crate of crates) {
     stage.progress = crate;
-    const [frozen, before, after] = targets.map((target) => `${target}/doc/${file}`);
-    const [baseline, rustdoc] = [before, after].map(readJson);
-    problems.push(...rustdoc ? pathProblems(crate, readJson(frozen), rustdoc) : [`${crate}: the crate was removed`]);
-    if (!baseline || !rustdoc) continue;
-    const report = await stage.run(['cargo-semver-checks', 'semver-checks', '--release-type=minor', `--baseline-rustdoc=${before}`, `--current-rustdoc=${after}`]);
+    const files = [`--baseline-rustdoc=${file(released, crate)}`, `--current-rustdoc=${file(current, crate)}`];
+    const report = await stage.run(['cargo-semver-checks', 'semver-checks', '--release-type=minor', ...files]);
     // The documentation of the release counts: programs were written against that.
-    const growing = growingEnums(baseline).map((name) => currentName(name, rustdoc));
-    problems.push(...breakingChanges(report, growing).map((change) => `${crate} can break a program written for ${RELEASE}: ${change}`));
+    const changes = breakingChanges(report, growingEnums(baseline(crate)), types.get(crate));
+    problems.push(...changes.map((change) => `${crate} can break a program written for ${RELEASE}: ${change}`));
   }
   return { ok: problems.length === 0, output: problems.join('\n') };
 }

@@ -136,11 +136,10 @@ export const suites = [
   { name: 'narrator-soak', lane: 'rust', needs: 'compile', run: narratorRuns(300) },
   { name: 'clippy-comparison', lane: 'rust', run: rustLints([...compareWithTikv, '--no-run']) },
   { name: 'comparison', lane: 'rust', run: comparison(100_000, 200) },
-  { name: 'documentation', lane: 'rust', run: rustLints(['cargo', 'doc', '--no-deps'], { needsClippy: false }) },
+  { name: 'documentation', lane: 'rust', run: rustLints(['cargo', 'doc', '--no-deps', '--features', 'quorum/page'], { needsClippy: false }) },
   // Lints the code that exists only for WebAssembly, and checks that the core compiles without the UI.
-  { name: 'clippy-wasm', lane: 'rust', run: rustLints(['scripts/cargo-wasm', 'check', '--no-default-features', '--lib', '--bins', '--test', 'wasm', '--test', 'wasm_speed']) },
-  { name: 'wasm', lane: 'rust', run: rustTests('scripts/cargo-wasm', 'test', '--no-default-features', '--test', 'wasm', runner('scripts/run-wasm.mjs')) },
-  { name: 'released', lane: 'rust', needs: 'compile', run: check('scripts/released') },
+  { name: 'clippy-wasm', lane: 'rust', run: rustLints(['scripts/cargo-wasm', 'check', '--lib', '--bins', '--test', 'wasm', '--test', 'wasm_speed']) },
+  { name: 'wasm', lane: 'rust', run: rustTests('scripts/cargo-wasm', 'test', '--test', 'wasm', runner('scripts/run-wasm.mjs')) },
   {
     name: 'public-api', lane: 'rust',
     // cargo-semver-checks cannot read the rustdoc JSON of a compiler that is newer than itself.

@@ -2,5 +2,7 @@
 
 mod blocks;
 mod homework;
+mod incident;
+mod lessons;
 mod stored;
 mod story;

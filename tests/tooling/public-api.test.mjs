@@ -3,7 +3,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 
-import { breakingChanges, currentName, growingEnums } from '../../scripts/testing/public-api.mjs';
+import { breakingChanges, exportedTypes, growingEnums } from '../../scripts/testing/public-api.mjs';
 
 const section = (lint, ...items) => `--- failure ${lint}: title ---\n\nDescription:\nSome text.\n\nFailed in:\n${items.map((item) => `  ${item}\n`).join('')}\n`;
 
@@ -30,7 +30,13 @@ test('an enum may grow if its documentation says so and its name is unambiguous'
   assert.deepEqual(growingEnums({ index: { ...items, other: { name: 'Action', docs: null, inner: { variant: {} } } } }), ['Action']);
 });
 
-test('an enum that may grow keeps that right when it is renamed', () => {
-  const index = { 1: { inner: { enum: {} } }, 2: { inner: { use: { name: 'Part', source: 'crate::UiPart' } } } };
-  assert.deepEqual(['Part', 'Action'].map((name) => currentName(name, { index })), ['UiPart', 'Action']);
+test('of an internal crate, only the types that the facade exports are compared', () => {
+  const types = exportedTypes(`pub use quorum_kv as kv;
+    pub use quorum_raft::quorum::*;
+    pub use quorum_base::{Phrase,
+      Value};
+    pub use quorum_base::codec::Codec;`);
+  assert.deepEqual([...types], [['base', ['Phrase', 'Value', 'Codec']]]);
+  const output = section('struct_missing', 'struct quorum_base::Phrase, previously in file a.rs:1', 'struct quorum_base::PhraseBook, previously in file a.rs:2');
+  assert.deepEqual(breakingChanges({ ok: false, output }, [], types.get('base')), ['struct_missing: struct quorum_base::Phrase, previously in file a.rs:1']);
 });
