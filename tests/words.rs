@@ -7,7 +7,7 @@ use quorum_script::Outline;
 use quorum_script::SCENARIOS;
 use quorum_timeline::OpenError;
 use quorum_view::scenarios::{comment_key, translate_comment};
-use quorum_view::{Wording, rules};
+use quorum_view::{ToLocalizedString, rules};
 use quorum_words as words;
 use quorum_words::{Key, Language, catalogue_entries, glossary, tr_source};
 use std::collections::{BTreeMap, BTreeSet};

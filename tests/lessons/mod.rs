@@ -170,7 +170,7 @@ fn submission_stays_valid_when_earlier_steps_are_split_differently() {
     let text = files::read(files::path("../lessons/split-network/en.md"));
     let submission = lessons::Submission::from_link(SUBMISSION_LINK).unwrap();
     let grade = submission.grade(&Lesson::parse(&text).unwrap()).unwrap();
-    assert_eq!((grade.is_reached, grade.actions), (true, 2));
+    assert_eq!((grade.is_solved, grade.action_count), (true, 2));
     assert_eq!(grade.trace_hash, 1_552_366_683_443_265_573);
 }
 
@@ -188,7 +188,7 @@ fn submission_for_talk_to_etcd_stays_valid() {
         assert_eq!(tasks.clone().count(), homework.runs.len());
         for step in tasks {
             let grade = homework.step_submission(step).unwrap().grade(&lesson);
-            assert!(grade.unwrap().is_reached, "{language}, step {}", step + 1);
+            assert!(grade.unwrap().is_solved, "{language}, step {}", step + 1);
         }
     }
 }
@@ -259,7 +259,7 @@ fn steps_keep_their_positions_from_edition_4() {
             Some(
                 steps
                     .iter()
-                    .map(|it| (it.from, it.stop, it.end))
+                    .map(|it| (it.start, it.stop, it.end))
                     .collect::<Vec<_>>(),
             )
         };

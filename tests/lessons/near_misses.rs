@@ -46,7 +46,7 @@ fn play_attempt(name: &str, attempt: &str) -> String {
     let (puzzle, _) = rest.split_once("```quorum\n").unwrap();
     let other = format!("{before}```puzzle{puzzle}```quorum\n{attempt}\n```\n");
     let other = Lesson::parse(&other).unwrap_or_else(|errors| panic!("{}", errors.render(name)));
-    let names = guide.played_step().names.clone();
+    let names = guide.played_step().name_bindings.clone();
     let mut runner = Runner::new_at_statement(other.script, step.script.start, names);
     loop {
         match runner.next(&mut session, SimTime(u64::MAX)) {

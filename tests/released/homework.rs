@@ -25,7 +25,8 @@ fn submissions_get_the_same_grades_with_the_current_lessons() {
             for lesson in translations(&homework.lesson) {
                 let submission = homework.step_submission(step).unwrap();
                 let grade = submission.grade(&lesson).unwrap();
-                let (verdict, actions, hash) = (grade.is_reached, grade.actions, grade.trace_hash);
+                let (verdict, actions, hash) =
+                    (grade.is_solved, grade.action_count, grade.trace_hash);
                 let actual = format!("{verdict} {actions} {hash:016x}");
                 assert_eq!(actual, expected, "{}, step {}", lesson.title, step + 1);
             }
@@ -52,7 +53,7 @@ fn stored_scores_and_the_same_answers_give_the_same_results() {
             }
             repeated.finish();
             for score in [QuizScore::from_text(stored, &lesson), repeated] {
-                let (right, all) = (score.right_count(), score.question_count());
+                let (right, all) = (score.correct_count(), score.question_count());
                 assert_eq!(format!("{name} {right} {all} {score}"), line);
             }
         }

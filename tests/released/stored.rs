@@ -119,7 +119,7 @@ fn proofs_are_judged_as_they_were() {
             .unwrap_or_else(|error| panic!("{}: {error}", proof.lesson));
         let says = format!(
             "{} {} {:016x}",
-            judged.is_reached, judged.actions, judged.trace_hash
+            judged.is_solved, judged.action_count, judged.trace_hash
         );
         assert_eq!(says, said, "{}", proof.lesson);
     }

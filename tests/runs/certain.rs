@@ -73,7 +73,7 @@ fn assert_downtime_agrees(name: &str, session: &Session) -> u64 {
     let is_reported = summary.starts_with(&prefix);
     assert_eq!(is_reported, downtime > 0, "{name}: {summary}");
     // Use one pixel per microsecond.
-    let window = Window::whole(end);
+    let window = Window::full(end);
     let bands = timeline(&session, window, window.span_us as u32).outages;
     let visible = outages.iter().filter(|outage| outage.duration_us(end) > 0);
     assert_eq!(bands.len(), visible.clone().count(), "{name}");
@@ -84,7 +84,7 @@ fn assert_downtime_agrees(name: &str, session: &Session) -> u64 {
             band.label.ends_with(&format_duration(us)),
             "{name}: {band:?}"
         );
-        let header = |session: &Session| frame(session).vitals.writes;
+        let header = |session: &Session| frame(session).health.write_availability;
         session.seek(from.after(us / 2));
         let expected = WriteAvailability::Unavailable(us / 2);
         assert_eq!(header(&session), expected, "{name}");
@@ -385,8 +385,8 @@ expect last = 2 at leader",
     assert!(gone[2] > sent, "a write can't be lost before it is sent");
     let (index, term) = latest_write_entry(&session).unwrap();
     assert_eq!(
-        certainty_diagram(&session, index, term).unwrap().verdict,
-        certainty::CertaintyStatus::Gone
+        certainty_diagram(&session, index, term).unwrap().status,
+        certainty::CertaintyStatus::Lost
     );
 }
 

@@ -45,7 +45,7 @@ fn run_with_interruption(world: &mut World, line: &str, interrupt: impl Fn(&mut 
                 if let Some(action) = process.take_action() {
                     world.act(action).unwrap();
                 }
-                if let Some(program) = effects.start.pop().map(Box::new) {
+                if let Some(program) = effects.programs_to_start.pop().map(Box::new) {
                     let (client, typed) = (ClientId::KUBECTL, line.to_owned());
                     let id = world.next_process_id();
                     world

@@ -41,7 +41,7 @@ fn outlines_match_the_golden_file() {
     let lines = scripts.map(|script| {
         let mut loader = ScriptLoader::new(&script).expect(&script);
         let run = loader.advance(&mut || false).unwrap().unwrap();
-        let (outline, members) = (run.outline, run.usage.most_members);
+        let (outline, members) = (run.captioned_timeline, run.usage.max_members);
         format!(
             "{}\n",
             json!([script, outline.title, outline.captions, members])

@@ -38,7 +38,7 @@ fn event_lists(script: &str) -> [String; 2] {
         .unwrap();
     let frame = frame(&play(script));
     let recent = frame
-        .recent
+        .recent_events
         .iter()
         .map(|it| frame.names.plain_text(&it.description) + "\n");
     [
@@ -107,7 +107,11 @@ fn graceful_stop_is_not_called_a_crash() {
         error.to_string(),
         "infra3 is already down; restart it first"
     );
-    let notes: Vec<_> = frame(&session).members.iter().map(|it| it.note).collect();
+    let notes: Vec<_> = frame(&session)
+        .members
+        .iter()
+        .map(|it| it.status_label)
+        .collect();
     assert_eq!(notes, ["leader", "crashed", "stopped"]);
     assert!(<dyn Scene>::describe_playhead(&session).contains("marker: infra3 shut down"));
     let [removal, _] =
@@ -158,9 +162,9 @@ fn only_a_complete_recovery_with_all_rules_accounts_for_lost_writes() {
             Topic::Operation(session.operations().last().unwrap().id),
         );
         let reasons: String = read
-            .chain
+            .reasons
             .iter()
-            .map(|it| frame.names.plain_text(&it.sentence))
+            .map(|it| frame.names.plain_text(&it.text))
             .collect();
         assert_eq!(
             reasons.contains("--force-new-cluster"),
@@ -171,7 +175,7 @@ fn only_a_complete_recovery_with_all_rules_accounts_for_lost_writes() {
             !reasons.contains("without waiting for a quorum"),
             "{reasons}"
         );
-        assert_eq!(frame.vitals.violated, !is_explained, "{script}");
+        assert_eq!(frame.health.has_violation, !is_explained, "{script}");
         for text in event_lists(&script)
             .into_iter()
             .chain([frame.names.plain_text(&frame.status_line)])

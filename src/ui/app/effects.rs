@@ -52,8 +52,8 @@ impl App {
     pub(super) fn run_post_render_effects(&mut self) {
         let mut selectors = None;
         self.page.effects.retain(|effect| match effect {
-            Effect::Focus(wanted) => {
-                selectors = Some(*wanted);
+            Effect::Focus(selector) => {
+                selectors = Some(*selector);
                 false
             }
             Effect::Print => {

@@ -159,9 +159,9 @@ impl Component for App {
             }),
         };
         app.publish_slot();
-        app.page.settle();
+        app.page.sync_navigation();
         if app.handle_static_click() {
-            app.page.settle();
+            app.page.sync_navigation();
         }
         app.run_effects();
         app.remove_static_home();
@@ -261,10 +261,10 @@ impl Component for App {
                 true
             }
         };
-        let mut has_changed = self.page.settle();
+        let mut has_changed = self.page.sync_navigation();
         if self.host.is_some() {
             self.page.process_host_calls();
-            has_changed |= self.page.settle();
+            has_changed |= self.page.sync_navigation();
         }
         if self.autosave(ctx) || has_changed {
             self.page.render_slots.invalidate_all();

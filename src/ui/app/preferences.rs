@@ -96,7 +96,7 @@ pub fn has_finished_tour() -> bool {
 
 /// Returns the language in `<html lang>`, which the home page's language button changes.
 pub fn document_language() -> Option<Language> {
-    Language::of_tag(&root_attribute("lang")?)
+    Language::from_tag(&root_attribute("lang")?)
 }
 
 /// Sets the UI language from `<html lang>`: the user's stored choice, or else the browser's language.

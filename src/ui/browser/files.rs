@@ -59,7 +59,7 @@ pub(super) fn download_blob(name: &str, blob: &Blob) -> Result<(), JsValue> {
 
 fn file_list_to_vec(list: Option<FileList>) -> Vec<File> {
     let files = list.iter();
-    let files = files.flat_map(|list| (0..list.length()).filter_map(|at| list.get(at)));
+    let files = files.flat_map(|list| (0..list.length()).filter_map(|index| list.get(index)));
     files.collect()
 }
 
@@ -122,7 +122,7 @@ impl DropTarget {
                     return;
                 };
                 let items = data.items();
-                let entry = |at| items.get(at)?.webkit_get_as_entry().ok()?;
+                let entry = |index| items.get(index)?.webkit_get_as_entry().ok()?;
                 let entries: Vec<FileSystemEntry> = (0..items.length()).filter_map(entry).collect();
                 let files = file_list_to_vec(data.files());
                 if files.is_empty() {

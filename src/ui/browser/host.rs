@@ -46,7 +46,7 @@ impl HostPage {
             };
             let (id, from) = (get_number(&data, "id").unwrap_or_default(), event.origin());
             let expected = allowed.clone().or_else(|| known.borrow().clone());
-            let refused = match expected.filter(|expected| *expected != from) {
+            let origin_error = match expected.filter(|expected| *expected != from) {
                 Some(expected) => Some(format!(
                     "this iframe listens to {expected}, not to {from}: check its host parameter"
                 )),
@@ -56,7 +56,7 @@ impl HostPage {
                         .to_owned(),
                 ),
             };
-            if let Some(error) = refused {
+            if let Some(error) = origin_error {
                 return post_message(&host, &from, json!({ "id": id, "error": error }));
             }
             *known.borrow_mut() = Some(from);
@@ -81,8 +81,8 @@ impl HostPage {
         self.origin.borrow().is_some()
     }
 
-    pub fn respond(&self, id: f64, answer: Result<Value, String>) {
-        self.post(match answer {
+    pub fn respond(&self, id: f64, result: Result<Value, String>) {
+        self.post(match result {
             Ok(value) => json!({ "id": id, "answer": value }),
             Err(error) => json!({ "id": id, "error": error }),
         });

@@ -14,7 +14,7 @@ pub struct InViewObserver {
 
 impl InViewObserver {
     /// Calls `callback` with whether `element` is fully visible in `within`: initially, and whenever that changes.
-    pub fn new(element: &Element, within: &Element, callback: impl Fn(bool) + 'static) -> Self {
+    pub fn new(element: &Element, container: &Element, callback: impl Fn(bool) + 'static) -> Self {
         /// The visible fraction that counts as fully visible. It is below 1 because of rounding.
         const MIN_VISIBLE_RATIO: f64 = 0.95;
         let report = Closure::<dyn FnMut(Array)>::new(move |entries: Array| {
@@ -22,7 +22,7 @@ impl InViewObserver {
             callback(last.intersection_ratio() >= MIN_VISIBLE_RATIO);
         });
         let options = IntersectionObserverInit::new();
-        options.set_root(Some(within));
+        options.set_root(Some(container));
         options.set_threshold(&MIN_VISIBLE_RATIO.into());
         let observer =
             IntersectionObserver::new_with_options(report.as_ref().unchecked_ref(), &options).ok();
@@ -45,15 +45,16 @@ impl Drop for InViewObserver {
 }
 
 /// Scrolls the container that matches `within` until the element that matches `selector` is visible.
-pub fn reveal_in_container(selector: &str, within: &str) {
+pub fn reveal_in_container(selector: &str, container: &str) {
     /// The space to leave above and below the element.
     const PADDING_PX: f64 = 40.0;
-    if let (Some(element), Some(within)) = (query_selector(selector), query_selector(within)) {
+    if let (Some(element), Some(container)) = (query_selector(selector), query_selector(container))
+    {
         let inner = element.get_bounding_client_rect();
-        let outer = within.get_bounding_client_rect();
+        let outer = container.get_bounding_client_rect();
         let above = (inner.top() - PADDING_PX - outer.top()).min(0.0);
         let below = (inner.bottom() + PADDING_PX - outer.bottom()).max(0.0);
-        within.set_scroll_top(within.scroll_top() + (above + below) as i32);
+        container.set_scroll_top(container.scroll_top() + (above + below) as i32);
     }
 }
 
@@ -77,13 +78,14 @@ pub fn scroll_into_view(element: &Element) {
         let overflow = style.and_then(|style| style.get_property_value("overflow-y").ok());
         matches!(overflow.as_deref(), Some("auto" | "scroll"))
     };
-    let mut ancestors = std::iter::successors(element.parent_element(), |at| at.parent_element());
-    if let Some(within) = ancestors.find(scrolls) {
+    let mut ancestors =
+        std::iter::successors(element.parent_element(), |node| node.parent_element());
+    if let Some(container) = ancestors.find(scrolls) {
         let inner = element.get_bounding_client_rect();
-        let outer = within.get_bounding_client_rect();
+        let outer = container.get_bounding_client_rect();
         let below = (inner.bottom() + MARGIN_PX - outer.bottom()).max(0.0);
-        let by = below.min(inner.top() - MARGIN_PX - outer.top());
-        within.set_scroll_top(within.scroll_top() + by as i32);
+        let scroll_px = below.min(inner.top() - MARGIN_PX - outer.top());
+        container.set_scroll_top(container.scroll_top() + scroll_px as i32);
     }
 }
 

@@ -38,7 +38,7 @@ pub fn capture_svgs(selector: &str, exclude: &str) -> Vec<SvgFragment> {
     let Ok(all) = document().query_selector_all(selector) else {
         return Vec::new();
     };
-    let all = (0..all.length()).filter_map(|at| all.get(at)?.dyn_into::<Element>().ok());
+    let all = (0..all.length()).filter_map(|index| all.get(index)?.dyn_into::<Element>().ok());
     all.filter_map(|root| capture_svg(&root, exclude)).collect()
 }
 
@@ -61,7 +61,7 @@ fn capture_svg(root: &Element, exclude: &str) -> Option<SvgFragment> {
     Some(SvgFragment {
         content,
         size,
-        used: BoundingBox {
+        content_bounds: BoundingBox {
             left: bounds.left.max(0.0),
             top: bounds.top.max(0.0),
             right: bounds.right.min(size.0),

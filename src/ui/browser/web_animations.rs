@@ -31,13 +31,13 @@ const END_KEYFRAME_OFFSET: &str = "0.999";
 
 /// Starts a Web Animation that moves `element` in a straight line.
 pub fn animate(element: &Element, movement: &LinearMotion) -> Animation {
-    let (starts, ends) = movement.start_and_end_ms;
-    let begins = starts.min(movement.now_ms);
+    let (start_ms, end_ms) = movement.start_and_end_ms;
+    let animation_start_ms = start_ms.min(movement.now_ms);
     // The animation outlasts the movement, because a finishing animation makes the browser notify the app and repaint
     // everything, even if the element is gone. For the same reason it has a start time instead of a delay.
-    let total = ends - begins + FINISH_DELAY_MS;
-    let percent = |at: f64| format!("{:.9}", 100.0 * (at - begins) / total);
-    let (leaves, lands) = (percent(starts), percent(ends));
+    let total = end_ms - animation_start_ms + FINISH_DELAY_MS;
+    let percent = |at: f64| format!("{:.9}", 100.0 * (at - animation_start_ms) / total);
+    let (start_offset, end_offset) = (percent(start_ms), percent(end_ms));
     let (from, to) = (&movement.from, &movement.to);
     let opacity = if movement.hides_at_rest {
         r#""opacity":[0,0,1,1,0,0],"#
@@ -57,19 +57,21 @@ pub fn animate(element: &Element, movement: &LinearMotion) -> Animation {
     };
     // The easing holds the progress while the element rests, because a constant value costs the browser nothing.
     let easing = format!(
-        "linear(0 0%,0 {leaves}%,{START_KEYFRAME_OFFSET} {leaves}%,{END_KEYFRAME_OFFSET} {lands}%,1 {lands}%,1 100%)"
+        "linear(0 0%,0 {start_offset}%,{START_KEYFRAME_OFFSET} {start_offset}%,{END_KEYFRAME_OFFSET} {end_offset}%,1 {end_offset}%,1 100%)"
     );
     let offsets = format!(
         "0,{START_KEYFRAME_OFFSET},{START_KEYFRAME_OFFSET},{END_KEYFRAME_OFFSET},{END_KEYFRAME_OFFSET},1"
     );
     let animation = start(&offsets, &easing).or_else(|_| {
         // A browser without `linear()`: Safari before 17.2, Firefox before 112, Chromium before 113.
-        let [leaves, lands] = [starts, ends].map(|at| ((at - begins) / total).clamp(0.0, 1.0));
-        let offsets = format!("0,{leaves:.9},{leaves:.9},{lands:.9},{lands:.9},1");
+        let [start_offset, end_offset] =
+            [start_ms, end_ms].map(|at| ((at - animation_start_ms) / total).clamp(0.0, 1.0));
+        let offsets =
+            format!("0,{start_offset:.9},{start_offset:.9},{end_offset:.9},{end_offset:.9},1");
         start(&offsets, "linear")
     });
     let animation: Animation = animation.unwrap_or_default().unchecked_into();
-    animation.set_start_time(Some(begins));
+    animation.set_start_time(Some(animation_start_ms));
     animation
 }
 

@@ -70,8 +70,12 @@ pub fn direction_picker(selected: Direction, from: Address, to: Address) -> Html
         (Direction::Forward, arrow(from, to)),
         (Direction::Reverse, arrow(to, from)),
     ];
-    let buttons = choices.into_iter().map(|(way, text)| {
-        segment_button(text, way == selected, PlayerMessage::SetLinkDirection(way))
+    let buttons = choices.into_iter().map(|(direction, text)| {
+        segment_button(
+            text,
+            direction == selected,
+            PlayerMessage::SetLinkDirection(direction),
+        )
     });
     html! { <div class="segments" role="group" aria-label={tr!("way.title")}>{for buttons}</div> }
 }

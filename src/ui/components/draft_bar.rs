@@ -13,7 +13,7 @@ const MAX_TITLE_WIDTH: usize = 40;
 /// Returns the elements that take the focus after `message`, whose own button may be gone.
 pub fn focus_after_draft_message(message: DraftMessage) -> &'static str {
     match message {
-        DraftMessage::Choose(_) => ".draft-bar select, .own textarea",
+        DraftMessage::Select(_) => ".draft-bar select, .own textarea",
         DraftMessage::Discard => ".draft-undo",
         DraftMessage::Undo => ".own textarea",
     }
@@ -38,7 +38,7 @@ pub fn view_draft_bar<R: Dispatch + Clone>(
         None => tr!("draft.example").to_owned(),
     };
     let onchange = dispatcher()
-        .reform(move |event: Event| request(DraftMessage::Choose(selected_index(&event))));
+        .reform(move |event: Event| request(DraftMessage::Select(selected_index(&event))));
     html! {
         <div class="draft-bar">
             if has_others {

@@ -34,13 +34,13 @@ pub enum LegendSymbol {
     /// A running Kubernetes Pod, drawn as a storefront with a customer outside.
     Pod,
     /// A Kubernetes Pod that is not running, drawn as the outline of a storefront with a customer outside.
-    Unanswered,
+    StoppedPod,
     /// A heartbeat, or another routine message.
     Heartbeat,
     /// The value of an etcd key as a member has applied it, shown inside that member's circle.
     Value,
     /// The quorum meter: a row of dots that counts votes or acknowledgements, with a tick mark at the number needed.
-    Meter,
+    QuorumMeter,
     /// A log entry that is not yet on disk.
     Unsynced,
     NoOp,
@@ -56,7 +56,7 @@ impl LegendSymbol {
         LegendSymbol::Timer,
         LegendSymbol::Term,
         LegendSymbol::Value,
-        LegendSymbol::Meter,
+        LegendSymbol::QuorumMeter,
         LegendSymbol::Request,
         LegendSymbol::Response,
         LegendSymbol::LostMessage,
@@ -68,7 +68,7 @@ impl LegendSymbol {
     ];
 
     /// The additional symbols of the Kubernetes demo.
-    const KUBERNETES: [LegendSymbol; 2] = [LegendSymbol::Pod, LegendSymbol::Unanswered];
+    const KUBERNETES: [LegendSymbol; 2] = [LegendSymbol::Pod, LegendSymbol::StoppedPod];
 
     /// Returns the symbol's icon and the translation key of its text, which has the form "Name. Details".
     fn icon_and_text(self) -> (Html, Key) {
@@ -91,7 +91,7 @@ impl LegendSymbol {
         };
         match self {
             LegendSymbol::Pod => (storefront(true), key!("marks.pod")),
-            LegendSymbol::Unanswered => (storefront(false), key!("marks.unanswered")),
+            LegendSymbol::StoppedPod => (storefront(false), key!("marks.unanswered")),
             LegendSymbol::Heartbeat => {
                 let dot = html! { <g class="flight dot"><circle r="4" /></g> };
                 (member("follower", dot), key!("marks.alive"))
@@ -107,7 +107,7 @@ impl LegendSymbol {
                 let value = html! { <>{disc()}<text class="applied" text-anchor="middle" y="4" font-size="11">{EXAMPLE_VALUE}</text></> };
                 (member("follower", value), key!("marks.value"))
             }
-            LegendSymbol::Meter => {
+            LegendSymbol::QuorumMeter => {
                 let slots = [(-26, true), (-13, true), (0, false), (16, false), (29, false)].map(|(x, is_filled)| {
                     html! { <g class="slot" data-filled={is_filled.to_string()}><circle cx={x.to_string()} r="5" /></g> }
                 });

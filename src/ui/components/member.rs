@@ -11,8 +11,8 @@ use std::f64::consts::{FRAC_PI_2, TAU};
 use yew::prelude::*;
 
 /// Renders a member's outline: a circle for a voter, or a square for a learner.
-pub fn member_shape(learner: bool, class: &'static str, radius: f64) -> Html {
-    if !learner {
+pub fn member_shape(is_learner: bool, class: &'static str, radius: f64) -> Html {
+    if !is_learner {
         return html! { <circle {class} r={format_coord(radius)} /> };
     }
     let half = radius * 0.86;
@@ -42,7 +42,7 @@ pub fn leader_crown(radius: f64, scale: f64) -> Html {
 /// Renders the election timer as an arc that starts at 12 o'clock, with a tick mark where the timer expires. `scale`
 /// multiplies the stroke width and the mark's length. A timer that `is_steady` is reset too often to draw its arc.
 pub fn election_timer_arc(timer: TimerView, radius: f64, scale: f64, is_steady: bool) -> Html {
-    let fires = elapsed_fraction(timer.started.0, timer.fires.0, timer.scale_us);
+    let fires = elapsed_fraction(timer.started.0, timer.expires_at.0, timer.max_timeout_us);
     let angle = TAU * fires - FRAC_PI_2;
     let at = Point::on_unit_circle(angle);
     let end = |r: f64| Point::new(r * at.x, r * at.y);

@@ -41,12 +41,12 @@ impl PlaybackBar {
                 </button>
             }
         };
-        let step = |id, look, forward| {
+        let step = |id, label_and_icon, forward| {
             may_seek.then(|| {
                 icon_button(
                     id,
                     classes!("btn", "ghost", "step-button"),
-                    look,
+                    label_and_icon,
                     Control::Step(forward),
                 )
             })
@@ -100,7 +100,7 @@ fn view_speed_menu(player: &Player, is_playing: bool, has_lesson: bool) -> Html 
     let (playback, is_incident) = (&player.playback, player.incident.is_some());
     let is_automatic = playback.is_auto_speed() || has_lesson && !playback.is_speed_pinned;
     let select = SpeedSelectProps {
-        chosen: (!is_automatic).then_some(playback.speed),
+        selected: (!is_automatic).then_some(playback.speed),
         is_incident,
     };
     let current = if is_incident {
@@ -117,7 +117,7 @@ fn view_speed_menu(player: &Player, is_playing: bool, has_lesson: bool) -> Html 
 #[derive(PartialEq)]
 struct SpeedSelectProps {
     /// `None` for automatic speed.
-    chosen: Option<Speed>,
+    selected: Option<Speed>,
     is_incident: bool,
 }
 
@@ -144,7 +144,7 @@ impl Memo for SpeedSelectProps {
                 None => ("auto".to_owned(), tr!("playground.auto").to_owned()),
             };
             // After the user picks an option, the browser ignores `selected`. A new key makes Yew recreate the option.
-            let selected = speed == self.chosen;
+            let selected = speed == self.selected;
             html! { <option key={format!("{value}{selected}")} value={value.clone()} {selected}>{text}</option> }
         });
         html! { <select aria-label={tr!("play.speed")} {onchange}>{for options}</select> }

@@ -8,7 +8,7 @@ pub fn view_receiver_checks(checks: &ReceiverChecks) -> Html {
     html! {
         <div class="receiver-checks">
             <p><b>{checks.title.clone()}</b><span>{tr!("receiver.source")}</span></p>
-            if let Some(remark) = &checks.remark { <p>{remark.clone()}</p> }
+            if let Some(remark) = &checks.not_reached_reason { <p>{remark.clone()}</p> }
             <ol>{for checks.checks.iter().map(view_check)}</ol>
         </div>
     }

@@ -10,7 +10,7 @@ use yew::prelude::*;
 pub struct ViewSwitch {
     shown: ViewId,
     /// Whether each of [`BlockView::ALL`] has a button.
-    offered: [bool; BlockView::ALL.len()],
+    has_button: [bool; BlockView::ALL.len()],
     is_in_playground: bool,
 }
 
@@ -32,10 +32,10 @@ impl ViewSwitch {
     }
 
     fn new(shown: ViewId, offered: &[BlockView], is_in_playground: bool) -> ViewSwitch {
-        let offered = BlockView::ALL.map(|it| offered.contains(&it) || ViewId::of(it) == shown);
+        let has_button = BlockView::ALL.map(|it| offered.contains(&it) || ViewId::of(it) == shown);
         ViewSwitch {
             shown,
-            offered,
+            has_button,
             is_in_playground,
         }
     }
@@ -43,7 +43,7 @@ impl ViewSwitch {
     pub fn view(self) -> Html {
         let views = BlockView::ALL
             .into_iter()
-            .zip(self.offered)
+            .zip(self.has_button)
             .filter(|it| it.1);
         let buttons = views.map(|(view, _)| {
             let id = ViewId::of(view);

@@ -17,7 +17,7 @@ pub fn status_color_class(tone: WriteTone) -> &'static str {
 /// whether they count acknowledgements or disks. A tick marks the quorum, except where reaching it would commit nothing.
 pub fn quorum_dots(write: &WriteView) -> Html {
     let (n, total) = (write.persisted_count, write.voter_count);
-    let (label, description) = if write.counts_disks {
+    let (label, description) = if write.is_counted_from_disks {
         (
             tr!("writes.disks"),
             tr!("writes.on-disks", n = n, total = total),
@@ -28,8 +28,8 @@ pub fn quorum_dots(write: &WriteView) -> Html {
             tr!("writes.acked-by", n = n, total = total),
         )
     };
-    let has_label = write.term.is_some() && (write.counts_disks || n < total);
-    let shows_quorum = write.state.is_committed() || !write.counts_disks;
+    let has_label = write.term.is_some() && (write.is_counted_from_disks || n < total);
+    let shows_quorum = write.state.is_committed() || !write.is_counted_from_disks;
     let dots = (0..total).map(|index| {
         let has_tick = index + 1 == write.quorum() && shows_quorum;
         html! { <i class={classes!((index < n).then_some("filled"), has_tick.then_some("quorum"))}></i> }

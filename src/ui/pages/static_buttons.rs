@@ -35,7 +35,7 @@ pub fn button_message(name: &str) -> Option<Message> {
         "answer" => lesson::Message::Answer(argument.parse().ok()?).into(),
         "step" => lesson::Message::GoToStep(argument.parse().ok()?).into(),
         "show-lesson" => layout::Message::SetLessonOnly(argument.parse().ok()?).into(),
-        "speak" => layout::Message::SetLanguage(Language::of_tag(argument)?).into(),
+        "speak" => layout::Message::SetLanguage(Language::from_tag(argument)?).into(),
         "export-work" => work_file::Message::Export.into(),
         "theme" => layout::Message::ToggleTheme.into(),
         _ => return None,

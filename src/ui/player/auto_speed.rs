@@ -110,10 +110,10 @@ impl Player {
     /// pauses.
     pub(super) fn trim_messages_at_speed_change(&mut self) {
         if self.playback.is_auto_speed()
-            && !self.models.predicted_events.flights.is_empty()
+            && !self.models.predicted_events.messages.is_empty()
             && let Some(change) = self.next_pace_change(self.look_ahead_us())
         {
-            let flights = &mut self.models.predicted_events.flights;
+            let flights = &mut self.models.predicted_events.messages;
             flights.retain(|flight| flight.sent < change);
         }
     }

@@ -45,7 +45,7 @@ pub enum Navigation {
     /// Moves the playhead.
     Seek(Position),
     /// Pauses the playground at the next sentence of the status line (`true`), or at the previous one.
-    StepSentence(bool),
+    StepStatusLine(bool),
     /// Opens the panel that lists client operations, and selects the given operation.
     ShowOperation(OperationId),
 }

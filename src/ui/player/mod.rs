@@ -50,7 +50,7 @@ use quorum_incident_view::IncidentPlayback;
 use quorum_raft::Index;
 use quorum_sim::SimTime;
 use quorum_timeline::{BranchId, Session};
-use quorum_view::Wording;
+use quorum_view::ToLocalizedString;
 use quorum_view::inspector::why::Topic;
 use quorum_view::narrator::{EntryNaming, Narration};
 use quorum_view::scenarios::ScriptUsage;
@@ -191,7 +191,7 @@ impl Player {
         let shown = (self.selection().clone(), self.why, views);
         let shown = (shown, self.models.shown_key.clone(), self.policy);
         let incident = self.incident.as_ref();
-        let incident = incident.map(|replay| Rc::as_ptr(replay.drawn()));
+        let incident = incident.map(|replay| Rc::as_ptr(replay.model()));
         let position = (self.scene().position(), incident);
         (position, branch, self.playback, shown, language())
     }
@@ -254,8 +254,8 @@ impl Player {
         let result = self.session.act(action);
         self.status = None;
         self.report_new_branch(branch);
-        let refused = result.err();
-        self.error = refused.map(|error| (view, self.scene().names().localize(&error)));
+        let rejection = result.err();
+        self.error = rejection.map(|error| (view, self.scene().names().localize(&error)));
         self.error.is_none()
     }
 
@@ -266,8 +266,8 @@ impl Player {
 
     /// Returns the error message that `view` should display, if any.
     pub fn error_for_view(&self, view: ViewId) -> Option<String> {
-        let (at, text) = self.error.as_ref()?;
-        (*at == view).then(|| text.clone())
+        let (error_view, text) = self.error.as_ref()?;
+        (*error_view == view).then(|| text.clone())
     }
 
     /// Switches to another timeline branch. On failure, [`Player::status`] holds the reason.

@@ -54,7 +54,7 @@ type Link = (Address, Address);
 
 /// Returns the links to heal and the links to cut in order to partition the network into `groups`.
 fn links_to_heal_and_cut(groups: &[Vec<NodeId>], player: &Player) -> (Vec<Link>, Vec<Link>) {
-    let apart = |groups: &[Vec<NodeId>], a: NodeId, b: NodeId| {
+    let are_separated = |groups: &[Vec<NodeId>], a: NodeId, b: NodeId| {
         let group_of = |id| groups.iter().position(|group| group.contains(id));
         group_of(&a) != group_of(&b)
     };
@@ -63,9 +63,11 @@ fn links_to_heal_and_cut(groups: &[Vec<NodeId>], player: &Player) -> (Vec<Link>,
         for &to in player.frame().member_ids.iter().filter(|to| **to != from) {
             let link = (Address::Member(from), Address::Member(to));
             let connected = player.session.world().connected(from, to);
-            match apart(groups, from, to) {
+            match are_separated(groups, from, to) {
                 true if connected => cut.push(link),
-                false if !connected && apart(&player.frame().partition_groups, from, to) => {
+                false
+                    if !connected && are_separated(&player.frame().partition_groups, from, to) =>
+                {
                     heal.push(link)
                 }
                 _ => {}

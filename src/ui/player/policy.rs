@@ -47,7 +47,7 @@ impl Default for Policy {
             clients: &CLIENT_IDS[..1],
             has_controls: true,
             shows_write_button: true,
-            step_mode: StepMode::Sentence,
+            step_mode: StepMode::StatusLine,
             cards: CardPlacement::OnLargeStage,
             why: WhyPlacement::None,
             corners: StageCorners::Free,
@@ -78,7 +78,7 @@ impl Policy {
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum StepMode {
     /// A sentence of the status line.
-    Sentence,
+    StatusLine,
     /// The unit that the user has chosen. The arrow keys step by single events.
     Selectable,
 }

@@ -77,9 +77,10 @@ impl Player {
         let mut selection = (*self.selected.selection).clone();
         change(&mut selection);
         selection.refresh_commands(self.scene());
-        let (world, target, way) = (self.session.world(), selection.target, selection.direction);
+        let (world, target, direction) =
+            (self.session.world(), selection.target, selection.direction);
         selection.commands.retain(|view| {
-            let action = commands::build_action(world, target, way, view.command, &[]);
+            let action = commands::build_action(world, target, direction, view.command, &[]);
             self.permissions.permits_action(&action)
         });
         self.selected.selection.set_if_changed(selection);

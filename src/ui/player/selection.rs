@@ -98,9 +98,9 @@ impl Selection {
             );
         }
         if !self.start_time_input.trim().is_empty() {
-            let at =
+            let start_time =
                 parse_number_input(&self.start_time_input, &START_TIME_INPUT_SPEC)?.unsigned_abs();
-            action = action.at(quorum_sim::SimTime(at));
+            action = action.at(quorum_sim::SimTime(start_time));
         }
         Ok(action)
     }
@@ -109,7 +109,7 @@ impl Selection {
     pub fn command_button_label(&self, view: &CommandView) -> String {
         let command = tr(view.command.label_key());
         let duration = self.duration_input.trim();
-        if view.can_end && !duration.is_empty() {
+        if view.accepts_duration && !duration.is_empty() {
             tr!("command.for-while", what = command, time = duration)
         } else {
             command.to_owned()
@@ -167,6 +167,10 @@ mod tests {
         selection.inputs.insert(Parameter::DiskSync, "soon".into());
         let refused = selection.to_action(session.world(), Command::SlowDisk);
         assert!(refused.unwrap_err().contains("“soon” is not a number"));
-        assert!(selection.to_action(session.world(), Command::Slow).is_ok());
+        assert!(
+            selection
+                .to_action(session.world(), Command::SlowProcess)
+                .is_ok()
+        );
     }
 }

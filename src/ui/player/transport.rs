@@ -25,7 +25,7 @@ pub(super) struct Pacing {
     /// The run generation and the position after the last step by sentence.
     pub stepped_to: Option<(u64, Position)>,
     /// Whether that step went forward and found nothing.
-    pub found_no_next_sentence: bool,
+    pub found_no_next_status_line: bool,
 }
 
 impl Player {
@@ -66,7 +66,7 @@ impl Player {
     }
 
     /// Pauses at the next or the previous sentence of the status line. Returns `false` if there is none.
-    pub fn step_sentence(&mut self, forward: bool) -> bool {
+    pub fn step_status_line(&mut self, forward: bool) -> bool {
         (self.playback.is_playing, self.playback.hold, self.error) =
             (false, PlaybackHold::None, None);
         self.pacing.auto_pause_at = None;
@@ -76,13 +76,13 @@ impl Player {
             step_to_previous_sentence(&mut self.session)
         };
         self.pacing.stepped_to = Some((self.run_generation(), self.session.position()));
-        self.pacing.found_no_next_sentence = forward && !has_moved;
+        self.pacing.found_no_next_status_line = forward && !has_moved;
         has_moved
     }
 
     /// Returns whether the user has just tried to step past the last sentence.
-    pub fn has_no_next_sentence(&self) -> bool {
-        self.is_stepping() && self.pacing.found_no_next_sentence
+    pub fn has_no_next_status_line(&self) -> bool {
+        self.is_stepping() && self.pacing.found_no_next_status_line
     }
 
     /// Returns whether the run is paused where a step by sentence has left it.

@@ -4,7 +4,7 @@ use super::{Highlights, Permission, Player, RefreshFrequency, SharedFrame};
 use crate::ui::scheduler::Shared;
 use quorum_view::commands::CommandTarget;
 use quorum_view::kubernetes::{KubernetesView, kubernetes_view};
-use quorum_view::narrator::{Narration, narrate_with};
+use quorum_view::narrator::{Narration, narrate_with_naming};
 use quorum_view::playground;
 use quorum_view::replication::{self, ShownKey, ValueLabeller};
 use quorum_view::request_form::RequestRow;
@@ -141,7 +141,7 @@ impl Player {
             script.is_some_and(|it| it.heartbeat_steps.shown_until(session).is_some());
         let labelling =
             ValueLabeller::new(key, is_about_messages).with_heartbeats(shows_heartbeats);
-        self.models.narration = narrate_with(session, self.policy.entry_naming);
+        self.models.narration = narrate_with_naming(session, self.policy.entry_naming);
         if !(self.policy.shows_write_button && self.permits(Permission::Write)) {
             self.models.narration.remove_advice();
         }
@@ -153,10 +153,10 @@ impl Player {
             &self.models.narration,
             &mut self.models.replication_cache,
         );
-        let usual_key = script
+        let default_key = script
             .and_then(|it| it.only_key.as_deref())
             .unwrap_or(playground::KEY);
-        replication::show_values(&mut frame, usual_key);
+        replication::show_values(&mut frame, default_key);
         let latest = frame.clients.iter().filter_map(|it| {
             RequestRow::latest_of(
                 session,
@@ -172,8 +172,8 @@ impl Player {
         };
         self.trim_messages_at_speed_change();
         frame
-            .messages
-            .append(&mut self.models.predicted_events.flights);
+            .messages_in_flight
+            .append(&mut self.models.predicted_events.messages);
         frame
     }
 
@@ -217,7 +217,7 @@ impl Player {
     /// Returns whether the displayed duration of the current write outage is noticeably out of date. The duration grows
     /// even when no simulation event happens.
     fn is_outage_duration_stale(&self) -> bool {
-        let WriteAvailability::Unavailable(us) = self.models.frame.vitals.writes else {
+        let WriteAvailability::Unavailable(us) = self.models.frame.health.write_availability else {
             return false;
         };
         let grown = self.scene().position().time.since(self.models.frame.time);
@@ -227,6 +227,7 @@ impl Player {
     /// Returns whether the side panels' view model is older than the cluster diagram's.
     pub fn are_panels_stale(&self) -> bool {
         self.models.side_panel_frame.event_count != self.models.frame.event_count
-            || self.models.side_panel_frame.vitals.writes != self.models.frame.vitals.writes
+            || self.models.side_panel_frame.health.write_availability
+                != self.models.frame.health.write_availability
     }
 }

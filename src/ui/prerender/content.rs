@@ -104,25 +104,30 @@ pub(super) struct QuestionConfig {
     name: String,
     /// The one-based number of a step in the answer's animation. Until the animation plays, the page shows the cluster
     /// as it is at the end of that step.
-    moment: usize,
+    #[serde(rename = "moment")]
+    initial_step: usize,
     #[serde(default)]
     pub related: Vec<String>,
     /// Search keywords for all languages: English terms and error messages.
     #[serde(default)]
-    pub words: Vec<String>,
+    #[serde(rename = "words")]
+    pub keywords: Vec<String>,
     /// More search keywords, by language code.
     #[serde(default, rename = "translatedWords")]
-    pub translated_words: BTreeMap<String, Vec<String>>,
+    pub translated_keywords: BTreeMap<String, Vec<String>>,
     pub lesson: Option<String>,
     pub client: Option<LocalizedText>,
     #[serde(default)]
-    pub ports: bool,
+    #[serde(rename = "ports")]
+    pub shows_ports: bool,
     /// Whether to show a static diagram of the Kubernetes demo instead of an animation.
     #[serde(default)]
-    pub shop: bool,
+    #[serde(rename = "shop")]
+    pub shows_kubernetes_demo: bool,
     /// Whether the home page lists the question.
     #[serde(default)]
-    pub home: bool,
+    #[serde(rename = "home")]
+    pub is_on_home_page: bool,
 }
 
 pub(super) struct FaqQuestion {
@@ -151,7 +156,7 @@ impl FaqQuestion {
         }
         let scenes = faq_scenes(english)
             .map_err(|failure| format!("{folder}/en.md does not play: {failure}"))?;
-        let initial_scene = config.moment.wrapping_sub(1);
+        let initial_scene = config.initial_step.wrapping_sub(1);
         let run_fragment = scenes.get(initial_scene).and_then(|scene| scene.run_fragment.clone()).ok_or_else(|| {
             let (name, count) = (&config.name, scenes.len());
             format!("{QUESTIONS_PATH}: set \"moment\" of {name} to a step from 1 to {count} whose run fits into a link.")

@@ -80,7 +80,7 @@ fn view_lessons(group: &Group<LessonDocument>) -> Html {
 }
 
 pub(super) fn view_common_questions(content: &SiteContent) -> Html {
-    let common = content.questions().filter(|it| it.config.home);
+    let common = content.questions().filter(|it| it.config.is_on_home_page);
     let items = common.map(|question| {
         let title = per_language(|| question.document.title());
         html! { <li><a href={page_url(&question.document)}>{title}</a></li> }

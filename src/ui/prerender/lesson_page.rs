@@ -44,7 +44,7 @@ fn view_main(document: &LessonDocument, group: String, next: Option<&LessonDocum
     let lesson = document.lesson();
     let conclusions = lesson.steps.iter().map(|step| {
         let epilogue = &step.epilogue;
-        let moral = step.moral().map(|moral| {
+        let moral = step.takeaway().map(|moral| {
             html! { <p>{view_spans(&moral.rule)}{" "}{view_spans(&moral.safety_property)}</p> }
         });
         (moral.is_some() || !epilogue.blocks.is_empty())

@@ -41,7 +41,8 @@ pub(super) struct SearchSection {
     pub heading: String,
     pub text: String,
     /// The number of answers to the step's quiz question, or 0 if it has none.
-    pub choices: usize,
+    #[serde(rename = "choices")]
+    pub choice_count: usize,
     /// The feedback to the right answer.
     pub feedback: String,
     /// The text that follows the step's question or task.
@@ -106,8 +107,11 @@ fn glossary_pages() -> impl Iterator<Item = SearchPage> {
 
 fn faq_page(question: &FaqQuestion) -> SearchPage {
     let config = &question.config;
-    let translated = config.translated_words.get(language().code());
-    let keywords = config.words.iter().chain(translated.into_iter().flatten());
+    let translated = config.translated_keywords.get(language().code());
+    let keywords = config
+        .keywords
+        .iter()
+        .chain(translated.into_iter().flatten());
     SearchPage {
         keywords: keywords.cloned().collect(),
         ..lesson_page("faq", &question.document)
@@ -133,7 +137,7 @@ fn step_section(step: &Step) -> SearchSection {
     SearchSection {
         heading: step.title.clone(),
         text: plain_text(&step.text),
-        choices: choices.count(),
+        choice_count: choices.count(),
         feedback: right.map(|it| plain_text(&it.feedback)).unwrap_or_default(),
         epilogue: plain_text(&step.epilogue),
     }

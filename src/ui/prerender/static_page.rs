@@ -35,7 +35,8 @@ pub(super) struct StaticPage {
     pub description: String,
     /// The first sentence of the description.
     pub summary: String,
-    pub picture: String,
+    #[serde(rename = "picture")]
+    pub preview_svg: String,
     pub body: String,
 }
 
@@ -54,7 +55,7 @@ impl PageDraft {
             title: self.title,
             summary: split_first_sentence(&description).0.to_owned(),
             description,
-            picture: render_to_string(self.preview_image).await,
+            preview_svg: render_to_string(self.preview_image).await,
             body: render_to_string(html! { <>{view_top_bar(self.kind, root)}{self.main_html}</> })
                 .await,
         }

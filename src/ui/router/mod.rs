@@ -7,7 +7,9 @@ mod query;
 #[cfg(test)]
 mod tests;
 
-pub use parameters::{ALWAYS_ON_WORDS, Lifetime, Opens, PANEL_NAMES, Parameter, ValueType};
+pub use parameters::{
+    ALWAYS_ON_FEATURES, DefaultRoute, Lifetime, PANEL_NAMES, Parameter, ValueType,
+};
 
 const LESSON_PREFIX: &str = "#l=";
 const SCRIPT_PREFIX: &str = "#s=";
@@ -132,7 +134,10 @@ impl Location {
         } else if fragment != "#" {
             location.fragment = fragment.to_owned();
         }
-        let (route, has_run) = (location.select_route(is_framed), location.run().is_some());
+        let (route, has_run) = (
+            location.select_route(is_framed),
+            location.run_fragment().is_some(),
+        );
         location.route = route;
         location
             .parameters
@@ -153,11 +158,14 @@ impl Location {
     }
 
     fn select_route(&self, is_framed: bool) -> RouteId {
-        let (has, has_run) = (|parameter| self.has(parameter), self.run().is_some());
+        let (has, has_run) = (
+            |parameter| self.has(parameter),
+            self.run_fragment().is_some(),
+        );
         let is_panel_list = |list: &str| {
             list.trim()
                 .split([',', ' '])
-                .all(|it| PANEL_NAMES.contains(&it) || ALWAYS_ON_WORDS.contains(&it))
+                .all(|it| PANEL_NAMES.contains(&it) || ALWAYS_ON_FEATURES.contains(&it))
         };
         let workbench = if has(Parameter::Workbench) && has(Parameter::Member) {
             RouteId::Member
@@ -204,9 +212,10 @@ impl Location {
 
     /// Returns whether the location has a run or a setting for one. Without a route, such a URL opens the workbench.
     fn describes_run(&self) -> bool {
-        let is_about_run =
-            |parameter: &Parameter| parameter.info().opens != Opens::Home && self.has(*parameter);
-        self.run().is_some() || Parameter::ALL.iter().any(is_about_run)
+        let is_about_run = |parameter: &Parameter| {
+            parameter.info().default_route != DefaultRoute::Home && self.has(*parameter)
+        };
+        self.run_fragment().is_some() || Parameter::ALL.iter().any(is_about_run)
     }
 
     /// Returns the query and the fragment, to be appended to the app's base URL.
@@ -220,7 +229,7 @@ impl Location {
             RouteId::Workbench | RouteId::Member if self.has(Parameter::Lesson) => {
                 Some((Parameter::Workbench, "lesson"))
             }
-            RouteId::Workbench if self.run().is_some() => None,
+            RouteId::Workbench if self.run_fragment().is_some() => None,
             RouteId::Workbench | RouteId::Member => Some((Parameter::Workbench, "")),
             RouteId::Embed => Some((Parameter::Show, "stage")),
             RouteId::Lesson => Some((Parameter::Lesson, "")),
@@ -286,7 +295,7 @@ impl Location {
     }
 
     /// Returns the fragment if it contains a run.
-    pub fn run(&self) -> Option<&str> {
+    pub fn run_fragment(&self) -> Option<&str> {
         let has_run = self
             .fragment
             .split(['#', '&'])
@@ -297,7 +306,7 @@ impl Location {
 
     fn names_scenario(&self) -> bool {
         self.fragment.starts_with(SCRIPT_PREFIX)
-            || self.has(Parameter::Scenario) && self.run().is_none()
+            || self.has(Parameter::Scenario) && self.run_fragment().is_none()
     }
 
     /// Returns whether the location has a scenario, and a route that plays it.
@@ -332,12 +341,12 @@ impl Location {
 
     /// Returns the location of another route, with the settings that last for the visit.
     pub fn moved_to(&self, route: RouteId) -> Location {
-        let lasting = self
+        let visit_parameters = self
             .parameters
             .iter()
             .filter(|(name, _)| lifetime_of(name) == Lifetime::Visit);
         Location {
-            parameters: lasting.cloned().collect(),
+            parameters: visit_parameters.cloned().collect(),
             ..Location::new(route)
         }
     }
@@ -346,7 +355,7 @@ impl Location {
     pub fn clear_start(&mut self) {
         self.parameters
             .retain(|(name, _)| lifetime_of(name) != Lifetime::Start);
-        if self.run().is_some() {
+        if self.run_fragment().is_some() {
             self.fragment.clear();
         }
     }

@@ -9,7 +9,7 @@ use quorum_script::BlockView;
 /// The panels that `show` can list.
 pub const PANEL_NAMES: [&str; 4] = ["log", "write", "console", "timeline"];
 /// The words without effect in `show` and `allow`. They name features that are always on.
-pub const ALWAYS_ON_WORDS: [&str; 3] = ["stage", "play", ""];
+pub const ALWAYS_ON_FEATURES: [&str; 3] = ["stage", "play", ""];
 
 /// The values that a parameter accepts.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
@@ -42,7 +42,7 @@ pub enum Lifetime {
 
 /// The route of a URL that has only this parameter.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-pub enum Opens {
+pub enum DefaultRoute {
     /// A route that `Location::select_route` chooses by this parameter.
     OwnRoute,
     /// The workbench, because the parameter configures a run.
@@ -56,13 +56,13 @@ pub struct ParameterInfo {
     /// The routes on which the parameter has an effect.
     pub routes: &'static [RouteId],
     pub lifetime: Lifetime,
-    pub opens: Opens,
+    pub default_route: DefaultRoute,
     /// Whether `<quorum-cluster>` has an attribute of this name.
     pub is_attribute: bool,
 }
 
 macro_rules! parameters {
-    ($($variant:ident $name:literal $value_type:expr, $routes:expr, $lifetime:ident, $opens:ident, $is_attribute:literal;)*) => {
+    ($($variant:ident $name:literal $value_type:expr, $routes:expr, $lifetime:ident, $default_route:ident, $is_attribute:literal;)*) => {
         /// A URL parameter that the app knows. `docs/embedding.md` describes each.
         #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Debug)]
         pub enum Parameter { $($variant,)* }
@@ -78,7 +78,7 @@ macro_rules! parameters {
                     value_type: $value_type,
                     routes: &$routes,
                     lifetime: Lifetime::$lifetime,
-                    opens: Opens::$opens,
+                    default_route: DefaultRoute::$default_route,
                     is_attribute: $is_attribute,
                 },)*];
                 &INFOS[self as usize]

@@ -57,13 +57,13 @@ fn parameter_alone_opens_the_route_in_its_row() {
     for parameter in Parameter::ALL {
         let (info, url) = (parameter.info(), format!("?{}", parameter.name()));
         let route = Location::parse(&url, false).route;
-        match info.opens {
-            Opens::OwnRoute => assert!(
+        match info.default_route {
+            DefaultRoute::OwnRoute => assert!(
                 parameter.applies_to(route) && route != RouteId::Home,
                 "{url}"
             ),
-            Opens::Workbench => assert_eq!(route, RouteId::Workbench, "{url}"),
-            Opens::Home => assert_eq!(route, RouteId::Home, "{url}"),
+            DefaultRoute::Workbench => assert_eq!(route, RouteId::Workbench, "{url}"),
+            DefaultRoute::Home => assert_eq!(route, RouteId::Home, "{url}"),
         }
     }
 }
@@ -73,9 +73,9 @@ fn loader_has_the_parameters_and_panels_of_the_table() {
     let loader = include_str!("../../../start/route.js");
     assert_eq!(
         words_between(loader, "const RUN_PARAMETERS = '", "'"),
-        names_where(|info| info.opens == Opens::Workbench)
+        names_where(|info| info.default_route == DefaultRoute::Workbench)
     );
-    let words = PANEL_NAMES.into_iter().chain(ALWAYS_ON_WORDS);
+    let words = PANEL_NAMES.into_iter().chain(ALWAYS_ON_FEATURES);
     assert_eq!(
         words_between(loader, "=> /^(", ")"),
         words.filter(|word| !word.is_empty()).collect()

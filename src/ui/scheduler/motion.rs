@@ -119,9 +119,9 @@ impl MotionKind {
         let MotionKind::TimerArc(timer, _) = self else {
             return false;
         };
-        let turn_ms = timer.scale_us as f64 / timing.rate;
+        let turn_ms = timer.max_timeout_us as f64 / timing.rate;
         SMOOTH_TIMER_TURN_MS.contains(&turn_ms)
-            && timing.now < timer.fires
+            && timing.now < timer.expires_at
             && !timing.reduced_motion
     }
 
@@ -131,8 +131,8 @@ impl MotionKind {
         let offset = match self {
             MotionKind::ClockText => return (None, now.to_string()),
             MotionKind::TimerArc(timer, radius) => {
-                let until = now.0.min(timer.fires.0);
-                let fraction = elapsed_fraction(timer.started.0, until, timer.scale_us);
+                let until = now.0.min(timer.expires_at.0);
+                let fraction = elapsed_fraction(timer.started.0, until, timer.max_timeout_us);
                 return (Some("d"), arc(*radius, fraction));
             }
             MotionKind::Playhead(window, width) => timeline_css_offset(*window, *width, now),
@@ -431,7 +431,7 @@ impl Component for Animated {
                 branch_end: now,
                 ..Timing::default()
             });
-            let value_for = |wanted: Option<&str>| (name == wanted).then(|| value.clone());
+            let value_for = |attribute: Option<&str>| (name == attribute).then(|| value.clone());
             let (style, d) = (value_for(Some("style")), value_for(Some("d")));
             return html! { <@{props.tag} class={props.class} {style} {d}>{value_for(None)}{props.children.clone()}</@> };
         }
@@ -480,8 +480,8 @@ mod tests {
     fn only_a_timer_that_visibly_runs_needs_animation_frames() {
         let timer = TimerView {
             started: SimTime(0),
-            fires: SimTime(1_500_000),
-            scale_us: 2_000_000,
+            expires_at: SimTime(1_500_000),
+            max_timeout_us: 2_000_000,
         };
         let needs_frames =
             |timing| MotionKind::TimerArc(timer, 40.0).needs_animation_frames(timing);
@@ -495,7 +495,7 @@ mod tests {
             ..real_time
         }));
         assert!(!needs_frames(Timing {
-            now: timer.fires,
+            now: timer.expires_at,
             ..real_time
         }));
         assert!(!MotionKind::ClockText.needs_animation_frames(real_time));

@@ -57,7 +57,7 @@ impl RunStore {
             })
         });
         RunStore {
-            remembers_place: true,
+            saves_lesson_step: true,
             ..RunStore::with_work(tab, site, work)
         }
     }

@@ -38,7 +38,7 @@ pub struct RunStore {
     unsaved_recent: Option<(Vec<StoredRun>, Option<String>)>,
     has_unsaved_run: bool,
     /// Whether a reload loses the step in the URL, as it does in an iframe.
-    remembers_place: bool,
+    saves_lesson_step: bool,
 }
 
 /// Keeps everything in memory.
@@ -66,7 +66,7 @@ impl RunStore {
             decoded: Vec::new(),
             unsaved_recent: None,
             has_unsaved_run: false,
-            remembers_place: false,
+            saves_lesson_step: false,
         };
         store.import_backups();
         store
@@ -127,15 +127,15 @@ impl RunStore {
     }
 
     /// Returns the step of a lesson at which this tab was before a reload, unless the URL has it.
-    pub fn last_place(&self) -> Option<LessonOrigin> {
+    pub fn last_lesson_step(&self) -> Option<LessonOrigin> {
         self.load_from_tab(RunSlot::Lesson)
-            .filter(|_| self.remembers_place)?
+            .filter(|_| self.saves_lesson_step)?
             .origin
     }
 
     /// Deletes the runs of cleared lessons. `shown` is such a run: earlier releases didn't record its lesson.
     pub fn remove_cleared(&mut self, shown: &RunActions) {
-        let is_void = |store: &RunStore, run: &StoredRun| match run.origin {
+        let is_obsolete = |store: &RunStore, run: &StoredRun| match run.origin {
             Some(_) => store.is_cleared(run),
             None => {
                 matches!(run.slot, RunSlot::Lesson)
@@ -145,13 +145,13 @@ impl RunStore {
         for area in self.areas(RunSlot::Lesson) {
             if RunSlot::Lesson
                 .read(area)
-                .is_some_and(|run| is_void(self, &run))
+                .is_some_and(|run| is_obsolete(self, &run))
             {
                 RunSlot::Lesson.erase(area);
             }
         }
         let mut runs = self.recent();
-        runs.retain(|run| !is_void(self, run));
+        runs.retain(|run| !is_obsolete(self, run));
         self.set_recent(runs);
     }
 
@@ -190,7 +190,7 @@ impl RunStore {
         };
         let replaced = shown.filter(is_displaced);
         if let Some(old) = &replaced {
-            self.keep(old);
+            self.keep_in_recent(old);
         }
         let mut fits = slot != RunSlot::Transient && run.write(&*self.tab);
         if fits {
@@ -203,21 +203,21 @@ impl RunStore {
                 None => run.write(&*self.site),
                 Some(_) if !run.has_user_actions => true,
                 Some(old) => {
-                    self.keep(&old);
+                    self.keep_in_recent(&old);
                     self.unsaved_recent.is_none() && run.write(&*self.site)
                 }
             };
         }
         // A failure lasts until a write succeeds, so that a dismissed warning doesn't return with each new run.
-        let is_users = run.has_user_actions || !run.console.files.is_empty();
+        let has_user_content = run.has_user_actions || !run.console.files.is_empty();
         self.has_unsaved_run =
-            !fits && (is_users || self.has_unsaved_run) && slot != RunSlot::Transient;
+            !fits && (has_user_content || self.has_unsaved_run) && slot != RunSlot::Transient;
         replaced
     }
 
     /// Writes a newer state of `run`, wherever the slot still has it as `last_code`.
     pub fn save_state(&self, run: &StoredRun, last_code: &str) {
-        for area in self.areas_with(run.slot, last_code) {
+        for area in self.areas_containing(run.slot, last_code) {
             // After a failure, the run resumes at an earlier moment.
             if !self.is_cleared(run) {
                 run.write(area);
@@ -226,17 +226,21 @@ impl RunStore {
     }
 
     /// Moves a run that can't be opened from its slot to the list, so that it isn't retried on every visit.
-    pub fn set_aside(&mut self, run: &StoredRun) {
-        self.keep(run);
+    pub fn move_to_recent(&mut self, run: &StoredRun) {
+        self.keep_in_recent(run);
         for area in self
-            .areas_with(run.slot, &run.code)
+            .areas_containing(run.slot, &run.code)
             .filter(|_| self.unsaved_recent.is_none())
         {
             run.slot.erase(area);
         }
     }
 
-    fn areas_with(&self, slot: RunSlot, code: &str) -> impl Iterator<Item = &dyn StorageArea> {
+    fn areas_containing(
+        &self,
+        slot: RunSlot,
+        code: &str,
+    ) -> impl Iterator<Item = &dyn StorageArea> {
         self.areas(slot)
             .filter(move |it| it.get(&slot.key("run")).as_deref() == Some(code))
     }

@@ -12,7 +12,7 @@ fn to_line(run: &StoredRun) -> String {
         run.slot.prefix(),
         &run.code,
         &run.state,
-        &run.about(),
+        &run.metadata_text(),
         &run.console.files,
         &run.console.output,
     ];
@@ -107,7 +107,7 @@ impl RunStore {
                 is_listed = true;
                 if listed.slot == run.slot && actions.contains(&other) {
                     *listed = StoredRun {
-                        acted_at: listed.acted_at.max(run.acted_at),
+                        last_action_ms: listed.last_action_ms.max(run.last_action_ms),
                         ..run.clone()
                     };
                 }
@@ -120,7 +120,7 @@ impl RunStore {
     }
 
     /// Makes sure that a run which leaves its slot is in the list.
-    pub fn keep(&mut self, run: &StoredRun) {
+    pub fn keep_in_recent(&mut self, run: &StoredRun) {
         if !self.update_recent(run) {
             let mut runs = self.recent();
             runs.insert(0, run.clone());
@@ -137,7 +137,7 @@ impl RunStore {
                 };
                 let run = slot.read_extras(code, String::new(), &*area);
                 if run.may_have_user_actions() {
-                    self.keep(&run);
+                    self.keep_in_recent(&run);
                 }
                 if self.unsaved_recent.is_none() {
                     area.remove(&slot.key("before"));

@@ -56,9 +56,9 @@ impl RunSlot {
         state: String,
         area: &dyn StorageArea,
     ) -> StoredRun {
-        let [about, files, output] =
+        let [metadata, files, output] =
             ["about", "files", "output"].map(|name| area.text(&self.key(name)));
-        StoredRun::from_fields(self, [code, state, about, files, output])
+        StoredRun::from_fields(self, [code, state, metadata, files, output])
     }
 
     pub(super) fn erase(self, area: &dyn StorageArea) {
@@ -97,7 +97,7 @@ pub struct StoredRun {
     /// Whether the user has acted in the run. The actions of a script, a link or a file don't count.
     pub has_user_actions: bool,
     /// The time of the user's last action, in milliseconds since the Unix epoch, or 0 if it is unknown.
-    pub acted_at: u64,
+    pub last_action_ms: u64,
     pub origin: Option<LessonOrigin>,
     pub console: StoredConsole,
 }
@@ -106,10 +106,10 @@ impl StoredRun {
     /// Creates a run with user actions from the values of the keys `run`, `at`, `about`, `files` and `output`.
     pub fn from_fields(
         slot: RunSlot,
-        [code, state, about, files, output]: [String; 5],
+        [code, state, metadata, files, output]: [String; 5],
     ) -> StoredRun {
-        let mut words = about.splitn(4, ' ');
-        let [acted_at, step, clear_count] = [(); 3].map(|()| {
+        let mut words = metadata.splitn(4, ' ');
+        let [last_action_ms, step, clear_count] = [(); 3].map(|()| {
             words
                 .next()
                 .and_then(|it| it.parse::<u64>().ok())
@@ -125,20 +125,20 @@ impl StoredRun {
             code,
             state,
             has_user_actions: true,
-            acted_at,
+            last_action_ms,
             origin,
             console: StoredConsole { files, output },
         }
     }
 
     /// Returns the value of the key `about`.
-    pub(super) fn about(&self) -> String {
+    pub(super) fn metadata_text(&self) -> String {
         match &self.origin {
             Some(it) => format!(
                 "{} {} {} {}",
-                self.acted_at, it.step, it.clear_count, it.lesson
+                self.last_action_ms, it.step, it.clear_count, it.lesson
             ),
-            None => self.acted_at.to_string(),
+            None => self.last_action_ms.to_string(),
         }
     }
 
@@ -164,7 +164,7 @@ impl StoredRun {
             (&key("run")[..], &self.code[..]),
             (&key("untouched"), untouched),
             (&key("at"), &self.state),
-            (&key("about"), &self.about()),
+            (&key("about"), &self.metadata_text()),
         ];
         if !area.set_all(&run) {
             return false;

@@ -4,7 +4,7 @@ use crate::ui::components::{button, close_button, glossary_term_button, input_va
 use crate::ui::player::{Navigation, Permission, Player, Tool, ViewId, dispatcher};
 use crate::ui::scheduler::{Memo, memo};
 use quorum_timeline::{BranchError, BranchId};
-use quorum_view::Wording;
+use quorum_view::ToLocalizedString;
 use quorum_view::timeline::{self, BranchView};
 use quorum_words::{key, tr};
 use yew::prelude::*;

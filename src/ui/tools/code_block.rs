@@ -19,18 +19,18 @@ pub enum Message {
     Edit,
 }
 
-enum Offer {
+enum BlockState {
     Writing(Box<BlockWriter>),
     /// The script, and a sentence about its form.
     Script(String, Key),
     /// The reason why the run has no script.
-    Refusal(String),
+    Unavailable(String),
 }
 
 #[derive(Default)]
 pub struct State {
     /// The content of the tab, while it is open.
-    offer: Option<Offer>,
+    block: Option<BlockState>,
     copied: Option<bool>,
 }
 
@@ -39,20 +39,24 @@ impl Tool for State {
     const CHUNK: Chunk = Chunk::Export;
 
     fn update(&mut self, message: Message, player: &mut Player) {
-        match (message, &mut self.offer) {
-            (Message::ContinueWriting, Some(Offer::Writing(writer))) => {
+        match (message, &mut self.block) {
+            (Message::ContinueWriting, Some(BlockState::Writing(writer))) => {
                 match writer.advance(&mut script_slice()) {
                     Some(Ok(block)) if block.is_exact => {
-                        self.offer = Some(Offer::Script(block.script, key!("code-block.exact")))
+                        self.block =
+                            Some(BlockState::Script(block.script, key!("code-block.exact")))
                     }
                     Some(Ok(block)) => {
-                        self.offer = Some(Offer::Script(block.script, key!("code-block.readable")))
+                        self.block = Some(BlockState::Script(
+                            block.script,
+                            key!("code-block.readable"),
+                        ))
                     }
-                    Some(Err(reason)) => self.offer = Some(Offer::Refusal(reason)),
+                    Some(Err(reason)) => self.block = Some(BlockState::Unavailable(reason)),
                     None => {}
                 }
             }
-            (Message::Edit, Some(Offer::Script(script, _))) => {
+            (Message::Edit, Some(BlockState::Script(script, _))) => {
                 player.emit(Effect::OpenInNewTab(Location::of_editor(script).to_url()))
             }
             (Message::Copied(succeeded), _) => self.copied = Some(succeeded),
@@ -71,13 +75,13 @@ impl Tool for State {
     }
 
     fn next_background_message(&self) -> Option<(Message, u32)> {
-        matches!(self.offer, Some(Offer::Writing(_))).then_some((Message::ContinueWriting, 0))
+        matches!(self.block, Some(BlockState::Writing(_))).then_some((Message::ContinueWriting, 0))
     }
 }
 
 impl State {
     pub fn is_prepared(&self) -> bool {
-        self.offer.is_some()
+        self.block.is_some()
     }
 
     /// Offers the script of `scenario`, in which the user hasn't acted, or else starts to write one for the run.
@@ -96,17 +100,17 @@ impl State {
             ScenarioSource::Script(text) => Some(text),
             ScenarioSource::BuiltIn(name) => built_in_script(&name),
         });
-        self.offer = Some(match own {
-            Some(script) => Offer::Script(script, key!("code-block.own")),
-            None => Offer::Writing(Box::new(BlockWriter::new(&session))),
+        self.block = Some(match own {
+            Some(script) => BlockState::Script(script, key!("code-block.own")),
+            None => BlockState::Writing(Box::new(BlockWriter::new(&session))),
         });
     }
 }
 
 /// Renders the tab. `show_link` switches to the run's link.
 pub fn view(state: &State, show_link: Callback<MouseEvent>) -> Html {
-    match &state.offer {
-        Some(Offer::Script(script, form)) => {
+    match &state.block {
+        Some(BlockState::Script(script, form)) => {
             let onclick = dispatcher().reform(|_| Message::Copied(copy_field("#code-block")));
             let text = code_block(script);
             let rows = text.lines().count().min(16).to_string();
@@ -125,7 +129,7 @@ pub fn view(state: &State, show_link: Callback<MouseEvent>) -> Html {
                 </>
             }
         }
-        Some(Offer::Refusal(reason)) => html! {
+        Some(BlockState::Unavailable(reason)) => html! {
             <>
                 <p role="alert">{reason}</p>
                 <div><button type="button" class="btn primary" onclick={show_link}>{tr!("code-block.use-link")}</button></div>

@@ -26,7 +26,7 @@ pub enum Message {
 pub struct State {
     rows: Vec<RecentRow>,
     /// The run that the notice offers to reopen, and the sentence about it.
-    pub offer: Option<(StoredRun, Key)>,
+    pub reopen_offer: Option<(StoredRun, Key)>,
     /// The reason why the current run isn't saved, until the user dismisses it.
     pub warning: Option<Key>,
     pub limit: Option<LimitNotice>,
@@ -69,9 +69,9 @@ impl Tool for State {
         }));
         let run = match message {
             Message::Reopen(index) => self.rows.get(index).map(|it| it.run.clone()),
-            Message::ReopenReplaced => self.offer.clone().map(|it| it.0),
+            Message::ReopenReplaced => self.reopen_offer.clone().map(|it| it.0),
             Message::DismissNotice => {
-                (self.offer, self.warning, self.limit) = (None, None, None);
+                (self.reopen_offer, self.warning, self.limit) = (None, None, None);
                 None
             }
         };
@@ -161,7 +161,7 @@ pub fn view_list(state: &State) -> Html {
             <li>
                 <button type="button" class="btn" disabled={row.is_current} onclick={on_click(Message::Reopen(index))}>
                     <span>{row.label.clone()}</span>{" "}
-                    if row.run.acted_at > 0 { <time class="dim">{format_local_time(row.run.acted_at)}</time>{" "} }
+                    if row.run.last_action_ms > 0 { <time class="dim">{format_local_time(row.run.last_action_ms)}</time>{" "} }
                     <b>{if row.is_current { tr!("recent.current") } else { tr!("recent.reopen") }}</b>
                 </button>
             </li>
@@ -178,13 +178,13 @@ pub fn view_list(state: &State) -> Html {
 pub fn view_notice(state: &State) -> Html {
     html! {
         <div class="run-notice" aria-live="polite">
-            if state.offer.is_some() || state.warning.is_some() || state.limit.is_some() {
+            if state.reopen_offer.is_some() || state.warning.is_some() || state.limit.is_some() {
                 <p>
-                    if let Some((_, sentence)) = &state.offer { {tr(*sentence)}{" "} }
+                    if let Some((_, message_key)) = &state.reopen_offer { {tr(*message_key)}{" "} }
                     if let Some(limit) = &state.limit { {limit.text()}{" "} }
                     {state.warning.map(tr)}
                 </p>
-                if state.offer.is_some() { {button("btn", tr!("recent.reopen"), Message::ReopenReplaced)} }
+                if state.reopen_offer.is_some() { {button("btn", tr!("recent.reopen"), Message::ReopenReplaced)} }
                 {close_button("close-run-notice", Message::DismissNotice)}
             }
         </div>

@@ -10,7 +10,7 @@ use yew::prelude::*;
 /// keep up.
 pub fn view(player: &Player, announcement: &AttrValue) -> Html {
     let notice = player
-        .has_no_next_sentence()
+        .has_no_next_status_line()
         .then(|| Outlook::Unknown.text());
     html! {
         <div class="say">
@@ -28,7 +28,7 @@ pub fn view(player: &Player, announcement: &AttrValue) -> Html {
 
 /// Renders a warning that names the Raft rules that the run has turned off, if any.
 pub fn view_modified_rules(player: &Player) -> Html {
-    let modified = &player.side_panel_frame().vitals.disabled_rules;
+    let modified = &player.side_panel_frame().health.disabled_rules;
     html! {
         if !modified.is_empty() {
             <p class="modified" data-testid="modified">{tr!("vital.modified-note", rules = modified.join(", "))}</p>

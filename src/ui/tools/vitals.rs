@@ -5,13 +5,13 @@ use crate::ui::player::{Navigation, Player, ViewId};
 use crate::ui::scheduler::{Memo, Shared, memo};
 use quorum_view::names::format_duration;
 use quorum_view::recovery::{DiscardedWrites, discarded_writes};
-use quorum_view::{Names, Vitals, WriteAvailability};
+use quorum_view::{ClusterHealth, Names, WriteAvailability};
 use quorum_words::{key, tr};
 use yew::prelude::*;
 
 pub fn view(player: &Player) -> Html {
     memo(VitalsProps {
-        vitals: player.side_panel_frame().vitals.clone(),
+        vitals: player.side_panel_frame().health.clone(),
         names: player.side_panel_frame().names.clone(),
         discarded_writes: discarded_writes(player.session.checker()),
     })
@@ -19,7 +19,7 @@ pub fn view(player: &Player) -> Html {
 
 #[derive(PartialEq)]
 struct VitalsProps {
-    vitals: Shared<Vitals>,
+    vitals: Shared<ClusterHealth>,
     names: Shared<Names>,
     discarded_writes: Option<DiscardedWrites>,
 }
@@ -29,8 +29,8 @@ fn view_stat(name: Html, key: &'static str, value: String) -> Html {
 }
 
 /// Renders whether the cluster accepts writes, and how many more failures it tolerates.
-fn view_availability(vitals: &Vitals) -> Html {
-    let (class, text) = match vitals.writes {
+fn view_availability(vitals: &ClusterHealth) -> Html {
+    let (class, text) = match vitals.write_availability {
         WriteAvailability::Available => ("vital available", tr!("vital.available").to_owned()),
         WriteAvailability::Starting => ("vital", tr!("vital.writes-starting").to_owned()),
         WriteAvailability::Unavailable(us) => (
@@ -38,7 +38,7 @@ fn view_availability(vitals: &Vitals) -> Html {
             tr!("vital.unavailable", time = format_duration(us)),
         ),
     };
-    let is_available = vitals.writes == WriteAvailability::Available;
+    let is_available = vitals.write_availability == WriteAvailability::Available;
     let tolerance = vitals.fault_tolerance().filter(|_| is_available);
     html! {
         <>
@@ -52,7 +52,7 @@ fn view_availability(vitals: &Vitals) -> Html {
 
 impl Memo for VitalsProps {
     fn view(&self) -> Html {
-        let vitals: &Vitals = &self.vitals;
+        let vitals: &ClusterHealth = &self.vitals;
         let leader = vitals.leader.map(|id| self.names.member(id));
         // The term and revision are unknown if no member is running.
         let display = |number: u64| match vitals.reachable {
@@ -62,7 +62,7 @@ impl Memo for VitalsProps {
         let notice = match self.discarded_writes {
             Some(writes) => Some(view_checks_notice("discarded", writes.label.to_owned())),
             None => vitals
-                .violated
+                .has_violation
                 .then(|| view_checks_notice("violated", format!("✕ {}", tr!("vital.violated")))),
         };
         html! {

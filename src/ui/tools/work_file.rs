@@ -29,7 +29,7 @@ impl Tool for State {
             Message::Export => Effect::Download(FILE_NAME.to_owned(), work.export().into_text()),
             Message::Import(text) => {
                 let file = text
-                    .ok_or(ImportError::Foreign)
+                    .ok_or(ImportError::UnknownFormat)
                     .and_then(|it| WorkFile::from_text(&it));
                 Effect::ShowImportResult(match file.map(|it| work.import(it)) {
                     Ok(true) => tr!("welcome.opened"),

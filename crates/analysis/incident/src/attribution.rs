@@ -71,7 +71,7 @@ fn find_segment_boundary(records: &[Record], from: usize, index: usize) -> usize
         // A process may log a warning before its first startup line.
         let is_early = records[*at].at < records[*at - 1].at;
         let mut lines = records[*at..].iter().take(1 + usize::from(is_early));
-        is_back || lines.any(|line| line.event == LogEvent::Begins(StartupPhase::Program))
+        is_back || lines.any(|line| line.event == LogEvent::Startup(StartupPhase::ProcessLaunched))
     };
     let is_start = |at: &usize| matches!(records[*at].event, LogEvent::Configured { .. });
     let boundary = between.clone().find(begins);
@@ -92,7 +92,7 @@ fn split_interleaved(
 ) -> Vec<LogSegment> {
     let mut names: BTreeMap<&str, u64> = BTreeMap::new();
     for record in &records {
-        if let LogEvent::Named { id, name } = record.event {
+        if let LogEvent::NamePublished { id, name } = record.event {
             names.insert(metadata.texts.get(name), id);
         }
     }
@@ -106,18 +106,18 @@ fn split_interleaved(
                 names.get(metadata.texts.get(name)).copied().unwrap_or(0)
             }
             LogEvent::Slow(SlowOp::Heartbeat, _) if leader != 0 => leader,
-            LogEvent::Tells {
-                topic: Symptom::Full | Symptom::Corrupt,
+            LogEvent::SymptomReported {
+                symptom: Symptom::NoSpace | Symptom::Corrupt,
                 ..
             }
-            | LogEvent::Disarmed(_) => {
+            | LogEvent::AlarmDisarmed(_) => {
                 // The list of warnings must not name this member as the author.
                 record.warning = None;
                 fallback
             }
             _ => 0,
         };
-        if let LogEvent::Follows { leader: now, .. } = record.event {
+        if let LogEvent::LeaderChanged { leader: now, .. } = record.event {
             leader = now;
         }
         if owner != 0 {

@@ -28,8 +28,8 @@ type MessageKey = (u64, u64, u64, MessageKind);
 /// For `ProcessStart` and `ProcessEnd`, the `MessageKey` holds the etcd process's index in place of a term.
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
 enum MessageKind {
-    VoteRequest { pre: bool },
-    VoteResponse { pre: bool },
+    VoteRequest { is_pre_vote: bool },
+    VoteResponse { is_pre_vote: bool },
     NewTerm,
     Elected,
     Transfer,
@@ -150,7 +150,10 @@ impl MessageTimes {
         is_complete: impl Fn(usize) -> bool,
     ) -> Vec<(MemberTime, MemberTime)> {
         let MessageTimes { sent, received } = self;
-        if matches!(kind, VoteRequest { pre: true } | VoteResponse { pre: true }) {
+        if matches!(
+            kind,
+            VoteRequest { is_pre_vote: true } | VoteResponse { is_pre_vote: true }
+        ) {
             // Connections preserve order, so repeated messages are paired in order, but only if all of them arrived.
             let mut ends = sent.iter().chain(&received);
             if sent.len() == received.len() && ends.all(|(index, _)| is_complete(*index)) {
@@ -185,25 +188,43 @@ fn collect_messages(logs: &[MemberLog]) -> HashMap<MessageKey, MessageTimes> {
 /// Returns `(sent, received)`: the messages that member `id` sent and received according to its log line `event`.
 fn message_keys(id: u64, event: LogEvent) -> (Option<MessageKey>, Option<MessageKey>) {
     match event {
-        LogEvent::Asks(Ballot { peer, term, pre }) => {
-            (Some((id, peer, term, VoteRequest { pre })), None)
+        LogEvent::VoteRequestSent(Ballot {
+            peer,
+            term,
+            is_pre_vote,
+        }) => (Some((id, peer, term, VoteRequest { is_pre_vote })), None),
+        LogEvent::VoteRequestHandled(
+            Ballot {
+                peer,
+                term,
+                is_pre_vote,
+            },
+            reply,
+        ) => {
+            let sent = (reply != VoteReply::Ignored).then_some((
+                id,
+                peer,
+                term,
+                VoteResponse { is_pre_vote },
+            ));
+            (sent, Some((peer, id, term, VoteRequest { is_pre_vote })))
         }
-        LogEvent::Answers(Ballot { peer, term, pre }, reply) => {
-            let sent =
-                (reply != VoteReply::Ignored).then_some((id, peer, term, VoteResponse { pre }));
-            (sent, Some((peer, id, term, VoteRequest { pre })))
-        }
-        LogEvent::Hears(Ballot { peer, term, pre }, _) if peer != id => {
-            (None, Some((peer, id, term, VoteResponse { pre })))
-        }
-        LogEvent::Becomes(LoggedRole::Candidate, term) => (Some((id, 0, term, NewTerm)), None),
-        LogEvent::Becomes(LoggedRole::Leader, term) => (Some((id, 0, term, Elected)), None),
-        LogEvent::IsBehind { peer, term } => (None, Some((peer, 0, term, NewTerm))),
-        LogEvent::Follows { leader, term, .. } if leader != 0 && leader != id => {
+        LogEvent::VoteResponseReceived(
+            Ballot {
+                peer,
+                term,
+                is_pre_vote,
+            },
+            _,
+        ) if peer != id => (None, Some((peer, id, term, VoteResponse { is_pre_vote }))),
+        LogEvent::RoleChanged(LoggedRole::Candidate, term) => (Some((id, 0, term, NewTerm)), None),
+        LogEvent::RoleChanged(LoggedRole::Leader, term) => (Some((id, 0, term, Elected)), None),
+        LogEvent::HigherTermSeen { peer, term } => (None, Some((peer, 0, term, NewTerm))),
+        LogEvent::LeaderChanged { leader, term, .. } if leader != 0 && leader != id => {
             (None, Some((leader, 0, term, Elected)))
         }
-        LogEvent::HandsOver { peer, term } => (Some((id, peer, term, Transfer)), None),
-        LogEvent::TakesOver { peer, term } => (None, Some((peer, id, term, Transfer))),
+        LogEvent::TransferStarted { peer, term } => (Some((id, peer, term, Transfer)), None),
+        LogEvent::TimeoutNowReceived { peer, term } => (None, Some((peer, id, term, Transfer))),
         _ => (None, None),
     }
 }
@@ -223,7 +244,7 @@ fn add_process_events(logs: &[MemberLog], messages: &mut HashMap<MessageKey, Mes
                 continue;
             }
             for (number, (process, (reached, lost))) in own.iter().zip(intervals).enumerate() {
-                let signal = process.find(|event| matches!(event, LogEvent::ToldToStop(_)));
+                let signal = process.find(|event| matches!(event, LogEvent::ShutdownSignal(_)));
                 let last = (number + 1 < own.len()).then(|| process.last());
                 let ended = (signal.or(last).map(|line| line.at), lost);
                 let started = (Some(process.first().at), Some(reached));
@@ -247,15 +268,17 @@ fn connected_intervals(log: &MemberLog, peer: u64) -> Vec<(Timestamp, Option<Tim
     let mut intervals: Vec<(Timestamp, Option<Timestamp>)> = Vec::new();
     for record in &log.records {
         match record.event {
-            LogEvent::Reaches { peer: reached } if reached == peer => match intervals.last_mut() {
+            LogEvent::PeerConnected { peer: reached } if reached == peer => match intervals
+                .last_mut()
+            {
                 Some((_, lost)) if lost.is_none_or(|lost| record.at - lost < MIN_RESTART_US) => {
                     *lost = None
                 }
                 _ => intervals.push((record.at, None)),
             },
-            LogEvent::Misses {
+            LogEvent::PeerConnectionFailed {
                 peer: missed,
-                why: PeerError::ConnectionReset | PeerError::Closed | PeerError::Refused,
+                error: PeerError::ConnectionReset | PeerError::Closed | PeerError::Refused,
             } if missed == peer => {
                 if let Some((_, lost)) = intervals.last_mut() {
                     lost.get_or_insert(record.at);

@@ -44,29 +44,38 @@ pub struct Episode<'a> {
 /// `has_leader` is `None` until the process has logged whether it has a leader.
 fn event_symptom(event: LogEvent, own_id: u64, has_leader: Option<bool>) -> Option<(Symptom, u64)> {
     Some(match event {
-        LogEvent::Misses { peer, why } | LogEvent::HasMissed { peer, why } => match why {
+        LogEvent::PeerConnectionFailed { peer, error }
+        | LogEvent::PeerProbeFailed { peer, error } => match error {
             PeerError::Stopping => return None,
             _ => (Symptom::PeerUnreachable, peer),
         },
         // Publishing also times out while the member has a leader, for example during a snapshot transfer.
-        LogEvent::Unannounced if has_leader != Some(false) => (Symptom::Stalled, own_id),
-        LogEvent::Unannounced
-        | LogEvent::Campaigns { .. }
-        | LogEvent::Becomes(LoggedRole::PreCandidate | LoggedRole::Candidate, _)
-        | LogEvent::Asks(_)
+        LogEvent::PublishFailed if has_leader != Some(false) => (Symptom::RequestTimeouts, own_id),
+        LogEvent::PublishFailed
+        | LogEvent::ElectionStarted { .. }
+        | LogEvent::RoleChanged(LoggedRole::PreCandidate | LoggedRole::Candidate, _)
+        | LogEvent::VoteRequestSent(_)
         | LogEvent::StepsDown
-        | LogEvent::Follows { leader: 0, .. } => (Symptom::Leaderless, own_id),
-        LogEvent::Answers(ballot, VoteReply::Ignored) => (Symptom::Ignored, ballot.peer),
-        LogEvent::Answers(ballot, _) if !ballot.pre && has_leader != Some(true) => {
+        | LogEvent::LeaderChanged { leader: 0, .. } => (Symptom::Leaderless, own_id),
+        LogEvent::VoteRequestHandled(ballot, VoteReply::Ignored) => {
+            (Symptom::VoteRequestIgnored, ballot.peer)
+        }
+        LogEvent::VoteRequestHandled(ballot, _)
+            if !ballot.is_pre_vote && has_leader != Some(true) =>
+        {
             (Symptom::Leaderless, own_id)
         }
         LogEvent::Slow(SlowOp::Read, _) => (Symptom::SlowReads, own_id),
         LogEvent::Slow(..) => (Symptom::Slow, own_id),
-        LogEvent::Lives { id, joins, .. } if joins && id != own_id => (Symptom::MemberAdded, id),
-        LogEvent::Tells { topic, peer, .. } => match topic {
-            Symptom::Leaderless | Symptom::Stalled | Symptom::Defragmented => (topic, own_id),
-            Symptom::Full | Symptom::Corrupt => (topic, 0),
-            _ => (topic, peer),
+        LogEvent::PeerUrls { id, is_added, .. } if is_added && id != own_id => {
+            (Symptom::MemberAdded, id)
+        }
+        LogEvent::SymptomReported { symptom, peer, .. } => match symptom {
+            Symptom::Leaderless | Symptom::RequestTimeouts | Symptom::Defragmented => {
+                (symptom, own_id)
+            }
+            Symptom::NoSpace | Symptom::Corrupt => (symptom, 0),
+            _ => (symptom, peer),
         },
         _ => return None,
     })
@@ -75,13 +84,15 @@ fn event_symptom(event: LogEvent, own_id: u64, has_leader: Option<bool>) -> Opti
 /// Returns the sender's ID if `event` shows that a message arrived from a peer, which proves that the peer was running.
 pub fn heard_from_id(event: LogEvent) -> Option<u64> {
     match event {
-        LogEvent::Reaches { peer }
-        | LogEvent::IsBehind { peer, .. }
-        | LogEvent::TakesOver { peer, .. }
-        | LogEvent::ReceivesSnapshot { peer }
-        | LogEvent::GotStore { peer, .. }
-        | LogEvent::Follows { leader: peer, .. } => Some(peer),
-        LogEvent::Answers(ballot, _) | LogEvent::Hears(ballot, _) => Some(ballot.peer),
+        LogEvent::PeerConnected { peer }
+        | LogEvent::HigherTermSeen { peer, .. }
+        | LogEvent::TimeoutNowReceived { peer, .. }
+        | LogEvent::SnapshotReceiveStarted { peer }
+        | LogEvent::SnapshotReceived { peer, .. }
+        | LogEvent::LeaderChanged { leader: peer, .. } => Some(peer),
+        LogEvent::VoteRequestHandled(ballot, _) | LogEvent::VoteResponseReceived(ballot, _) => {
+            Some(ballot.peer)
+        }
         _ => None,
     }
 }
@@ -92,11 +103,11 @@ fn max_gap_us(symptom: Symptom, election: i64) -> i64 {
     match symptom {
         // etcd probes a connection every 30 seconds, and every 5 seconds after a failure.
         Symptom::PeerUnreachable => 40 * SECOND,
-        Symptom::MemberAdded | Symptom::Removed => 60 * SECOND,
-        Symptom::Stalled => 15 * SECOND,
+        Symptom::MemberAdded | Symptom::MemberRemoved => 60 * SECOND,
+        Symptom::RequestTimeouts => 15 * SECOND,
         // k3s and RKE2 set the timeout to 5 seconds.
-        Symptom::Ignored if election == 0 => 11 * SECOND,
-        Symptom::Ignored => 2 * election + SECOND,
+        Symptom::VoteRequestIgnored if election == 0 => 11 * SECOND,
+        Symptom::VoteRequestIgnored => 2 * election + SECOND,
         Symptom::Slow => 5 * SECOND,
         Symptom::Defragmented => 0,
         _ => i64::MAX / 2,
@@ -114,7 +125,9 @@ pub fn operation_start(record: &Record) -> Timestamp {
 /// Returns the connection error in `record`, or `PeerError::Other` if it has none.
 pub fn peer_error(record: &Record) -> PeerError {
     match record.event {
-        LogEvent::Misses { why, .. } | LogEvent::HasMissed { why, .. } => why,
+        LogEvent::PeerConnectionFailed { error, .. } | LogEvent::PeerProbeFailed { error, .. } => {
+            error
+        }
         _ => PeerError::Other,
     }
 }
@@ -126,7 +139,7 @@ impl<'a> Episode<'a> {
 
     /// Returns the times of the episode's log lines that report the start of an election.
     pub fn campaign_times(&self) -> impl Iterator<Item = Timestamp> {
-        let is_campaign = |line: &&&Record| matches!(line.event, LogEvent::Campaigns { .. });
+        let is_campaign = |line: &&&Record| matches!(line.event, LogEvent::ElectionStarted { .. });
         self.lines.iter().filter(is_campaign).map(|line| line.at)
     }
 
@@ -134,8 +147,10 @@ impl<'a> Episode<'a> {
     pub fn first_error(&self) -> PeerError {
         let is_early = |line: &&Record| line.at - self.from <= SECOND;
         let early = self.lines.iter().copied().take_while(is_early);
-        let why = early.map(peer_error).find(|why| *why != PeerError::Other);
-        why.unwrap_or(PeerError::Other)
+        let error = early
+            .map(peer_error)
+            .find(|error| *error != PeerError::Other);
+        error.unwrap_or(PeerError::Other)
     }
 
     /// Returns `(latest, earliest)`, the bounds on when the symptom ended. `latest` is `None` if the symptom is still
@@ -145,7 +160,9 @@ impl<'a> Episode<'a> {
         // etcd logs a new connection, but not the recovery of an existing one.
         let would_log = self.has_info_lines && self.first_error() <= PeerError::Refused;
         match self.recovery_line {
-            Some(end) if matches!(end.event, LogEvent::Misses { .. }) => (Some(end.at), Some(last)),
+            Some(end) if matches!(end.event, LogEvent::PeerConnectionFailed { .. }) => {
+                (Some(end.at), Some(last))
+            }
             Some(end) => (Some(end.at), None),
             None if would_log || self.observed_until - last < LOG_REPEAT_US => (None, None),
             None => {
@@ -169,7 +186,7 @@ impl<'a> Episode<'a> {
         // reachable peer can cause a certificate error.
         let was_back = match peer_error(line) {
             PeerError::Certificate => self.first_error() != PeerError::Certificate,
-            why => why < PeerError::Refused && silence > 2 * SECOND,
+            error => error < PeerError::Refused && silence > 2 * SECOND,
         };
         match self.recovery_line {
             // Lines about the last moments of an episode may be logged after its end.
@@ -182,7 +199,7 @@ impl<'a> Episode<'a> {
             None => {}
         }
         // A failed health check is reported up to 5 seconds late.
-        let age = 5 * SECOND * i64::from(matches!(line.event, LogEvent::HasMissed { .. }));
+        let age = 5 * SECOND * i64::from(matches!(line.event, LogEvent::PeerProbeFailed { .. }));
         self.last_seen = self.last_seen.max(line.at - age);
         self.lines.push(line);
         true
@@ -192,11 +209,11 @@ impl<'a> Episode<'a> {
 /// Returns the periods in which member `by` logged each symptom. `election` is the logged election timeout, or 0.
 pub fn find_episodes<'a>(
     logs: &[MemberLog],
-    by: usize,
+    observer: usize,
     processes: &[ProcessLog<'a>],
     election: i64,
 ) -> Vec<Episode<'a>> {
-    let (id, has_info_lines) = (logs[by].id, logs[by].has_info_lines());
+    let (id, has_info_lines) = (logs[observer].id, logs[observer].has_info_lines());
     let leaderless = (Symptom::Leaderless, id);
     let end = processes.last().map_or(0, |process| process.last().at);
     let mut episodes: Vec<Episode<'a>> = Vec::new();
@@ -210,12 +227,12 @@ pub fn find_episodes<'a>(
         for line in process.records {
             let is_starting = process.has_start && ready.is_none_or(|ready| ready > line.at);
             let ended = match line.event {
-                LogEvent::Runs => continue,
-                LogEvent::Follows { leader: 1.., .. }
-                | LogEvent::Becomes(LoggedRole::Leader, _)
-                | LogEvent::ReceivesSnapshot { .. }
+                LogEvent::Routine => continue,
+                LogEvent::LeaderChanged { leader: 1.., .. }
+                | LogEvent::RoleChanged(LoggedRole::Leader, _)
+                | LogEvent::SnapshotReceiveStarted { .. }
                 | LogEvent::Ready => Some(leaderless),
-                LogEvent::Disarmed(symptom) => Some((symptom, 0)),
+                LogEvent::AlarmDisarmed(symptom) => Some((symptom, 0)),
                 _ => None,
             };
             contacts.extend(heard_from_id(line.event).map(|peer| (peer, line.at)));
@@ -231,19 +248,21 @@ pub fn find_episodes<'a>(
             let Some((symptom, subject)) = key else {
                 continue;
             };
-            if symptom == Symptom::Removed {
+            if symptom == Symptom::MemberRemoved {
                 removed_at = Some(line.at);
             }
             let is_expected = match (symptom, line.event) {
                 // A removal closes connections.
-                (_, LogEvent::Misses { .. }) => removed_at.is_some_and(|at| line.at - at < SECOND),
+                (_, LogEvent::PeerConnectionFailed { .. }) => {
+                    removed_at.is_some_and(|at| line.at - at < SECOND)
+                }
                 // etcd keeps reporting failed health checks for some seconds after a peer is back.
-                (_, LogEvent::HasMissed { .. }) => contacts
+                (_, LogEvent::PeerProbeFailed { .. }) => contacts
                     .get(&subject)
                     .is_some_and(|at| line.at - at < 10 * SECOND),
                 // A starting process logs all earlier membership changes again while it replays its log. An excerpt
                 // may begin during that replay.
-                (Symptom::MemberAdded | Symptom::Removed, _) => {
+                (Symptom::MemberAdded | Symptom::MemberRemoved, _) => {
                     ready.map_or(process.has_start, |ready| line.at <= ready + SECOND)
                         || ready.is_none() && line.at - process.first().at < LOG_REPEAT_US
                 }
@@ -257,7 +276,7 @@ pub fn find_episodes<'a>(
             let own_end = (symptom == Symptom::Leaderless).then_some(process.last().at);
             episodes.push(Episode {
                 symptom,
-                observers: vec![by],
+                observers: vec![observer],
                 subject_member: logs.iter().position(|log| log.id == subject),
                 lines: vec![line],
                 from: line.at,
@@ -266,19 +285,25 @@ pub fn find_episodes<'a>(
                 observed_until: own_end.unwrap_or(end),
                 has_info_lines,
                 max_gap_us: max_gap_us(symptom, election),
-                is_during_startup: is_starting || line.event == LogEvent::Campaigns { term: 1 },
+                is_during_startup: is_starting
+                    || line.event == LogEvent::ElectionStarted { term: 1 },
             });
         }
     }
     episodes.retain(|episode| {
-        let why = episode.first_error();
-        let broke = matches!(
-            why,
+        let error = episode.first_error();
+        let is_connection_broken = matches!(
+            error,
             PeerError::ConnectionReset | PeerError::Closed | PeerError::Other
         );
         let is_last = end - episode.from < LOG_END_GRACE_US
             && end - processes[0].first().at > LOG_END_GRACE_US;
-        !(is_last && broke && matches!(episode.lines[0].event, LogEvent::Misses { .. }))
+        !(is_last
+            && is_connection_broken
+            && matches!(
+                episode.lines[0].event,
+                LogEvent::PeerConnectionFailed { .. }
+            ))
     });
     episodes
 }
@@ -288,7 +313,7 @@ pub fn find_episodes<'a>(
 pub fn merge_episodes<'a>(episodes: &[Episode<'a>]) -> Vec<Episode<'a>> {
     let mut joined: Vec<Episode<'a>> = Vec::new();
     for next in episodes {
-        let lasts = |known: &&mut Episode<'_>| match (known.recovery_line, known.symptom) {
+        let is_ongoing = |known: &&mut Episode<'_>| match (known.recovery_line, known.symptom) {
             (Some(end), _) => next.from <= end.at,
             (None, Symptom::PeerUnreachable) => next.from <= known.last_seen + LOG_REPEAT_US,
             (None, _) => next.from <= known.last_seen + known.max_gap_us,
@@ -296,7 +321,7 @@ pub fn merge_episodes<'a>(episodes: &[Episode<'a>]) -> Vec<Episode<'a>> {
         let latest = joined
             .iter_mut()
             .rfind(|episode| episode.subject_member == next.subject_member);
-        let ongoing = latest.filter(lasts);
+        let ongoing = latest.filter(is_ongoing);
         let Some(known) = ongoing.filter(|known| known.observers != next.observers) else {
             joined.push(next.clone());
             continue;

@@ -19,9 +19,9 @@ type MessageRule = (
 #[rustfmt::skip]
 const MESSAGE_RULES: &[MessageRule] = &[
     // Process startup.
-    (&["Running: ", "etcd Version: "], |_| Some(LogEvent::Begins(StartupPhase::Program))),
+    (&["Running: ", "etcd Version: "], |_| Some(LogEvent::Startup(StartupPhase::ProcessLaunched))),
     (&["starting an etcd server"], |parser| parser.parse_config()),
-    (&["name = "], |parser| Some(LogEvent::Configured { name: parser.intern(&parser.field_or_text_between("", "name = ", "\n")?), is_text: true })),
+    (&["name = "], |parser| Some(LogEvent::Configured { name: parser.intern(&parser.field_or_text_between("", "name = ", "\n")?), is_text_format: true })),
     (&["election = ", "initial cluster = ", "initial cluster token = "], |parser| parser.parse_legacy_setting()),
     (&["started as single-node; fast-forwarding election", "initialized peer connections; fast-forwarding election"], |parser| {
         let timeout = parser.duration_us("election-timeout", "\n")?;
@@ -29,19 +29,19 @@ const MESSAGE_RULES: &[MessageRule] = &[
         None
     }),
     (&["starting local member", "restarting local member", "starting member * in cluster", "restarting member * in cluster"],
-        |parser| Some(LogEvent::Restarts { index: parser.number_field("commit-index", "commit index ") })),
+        |parser| Some(LogEvent::RaftStarted { index: parser.number_field("commit-index", "commit index ") })),
     (&["forcing restart ", "force new cluster"], |_| Some(LogEvent::ForcesNewCluster)),
     (&["published local member to cluster through raft"], |parser| {
         let name = text_between(&parser.field("local-member-attributes")?, "{Name:", " ClientURLs:")?.to_owned();
-        Some(LogEvent::Named { id: parse_member_id(&parser.field("local-member-id")?)?, name: parser.intern(&name) })
+        Some(LogEvent::NamePublished { id: parse_member_id(&parser.field("local-member-id")?)?, name: parser.intern(&name) })
     }),
-    (&["starting server...", "starting etcd server"], |_| Some(LogEvent::Begins(StartupPhase::Entries))),
+    (&["starting server...", "starting etcd server"], |_| Some(LogEvent::Startup(StartupPhase::ApplyingEntries))),
     (&["ready to serve client requests"], |_| Some(LogEvent::Ready)),
-    (&["failed to publish ", "publish error: "], |_| Some(LogEvent::Unannounced)),
+    (&["failed to publish ", "publish error: "], |_| Some(LogEvent::PublishFailed)),
 
     // Process exit.
     (&["received signal; shutting down", "received * signal, shutting down"],
-        |parser| Some(LogEvent::ToldToStop(parser.intern(&parser.field_or_text_between("signal", "received ", " signal")?)))),
+        |parser| Some(LogEvent::ShutdownSignal(parser.intern(&parser.field_or_text_between("signal", "received ", " signal")?)))),
     (&["closed etcd server"], |_| Some(LogEvent::Stopped)),
     (&["failed to verify flags", "error verifying flags", "flag provided but not defined", "failed to bootstrap; discovery token",
         "tocommit(*is out of range"], |parser| parser.fatal_event()),
@@ -51,12 +51,12 @@ const MESSAGE_RULES: &[MessageRule] = &[
     (&["added member"], |parser| parser.parse_peer_urls("added-peer-peer-urls", !parser.message.text.ends_with(" from store"))),
     (&["recovered/added member from store"], |parser| parser.parse_peer_urls("recovered-remote-peer-urls", false)),
     (&["added remote peer"], |parser| parser.parse_peer_urls("remote-peer-urls", false)),
-    (&["removed member"], |parser| Some(LogEvent::from_symptom(Symptom::Removed, parser.peer_id()?, 0))),
+    (&["removed member"], |parser| Some(LogEvent::from_symptom(Symptom::MemberRemoved, parser.peer_id()?, 0))),
     (&["data-dir used by this member must be removed", "the data-dir used by this member must be removed"], |parser| parser.fatal_event()),
-    (&["compact tree index", "store.index: compact ", "triggering snapshot", "start to snapshot ("], |_| Some(LogEvent::Commits)),
-    (&["receiving database snapshot"], |parser| Some(LogEvent::ReceivesSnapshot { peer: parser.peer_id()? })),
+    (&["compact tree index", "store.index: compact ", "triggering snapshot", "start to snapshot ("], |_| Some(LogEvent::EntryApplied)),
+    (&["receiving database snapshot"], |parser| Some(LogEvent::SnapshotReceiveStarted { peer: parser.peer_id()? })),
     (&["received and saved database snapshot", "successfully received and saved database snapshot"],
-        |parser| Some(LogEvent::GotStore { peer: parser.peer_id()?, index: parser.number_field("incoming-snapshot-index", "index: ") })),
+        |parser| Some(LogEvent::SnapshotReceived { peer: parser.peer_id()?, index: parser.number_field("incoming-snapshot-index", "index: ") })),
 
     // Slow operations.
     (&["leader failed to send out heartbeat on time", "failed to send out heartbeat on time"], |parser| {
@@ -76,30 +76,30 @@ const MESSAGE_RULES: &[MessageRule] = &[
     }),
     (&["finished defragmenting directory", "defragmented"], |parser| Some(LogEvent::from_symptom(Symptom::Defragmented, 0, parser.duration_us("took", "\n")?))),
     (&["waiting for ReadIndex response took too long", "timed out waiting for read index response", "timed out sending read state"],
-        |_| Some(LogEvent::from_symptom(Symptom::Stalled, 0, 0))),
+        |_| Some(LogEvent::from_symptom(Symptom::RequestTimeouts, 0, 0))),
     (&["serving /health false; no leader", "/health error; no leader"], |_| Some(LogEvent::from_symptom(Symptom::Leaderless, 0, 0))),
 
     // Peer connectivity.
     (&["peer became active", "peer * became active", "the connection with * became active", "established TCP streaming", "established a TCP streaming"],
-        |parser| Some(LogEvent::Reaches { peer: parser.peer_id()? })),
+        |parser| Some(LogEvent::PeerConnected { peer: parser.peer_id()? })),
     (&["lost TCP streaming", "lost the TCP streaming", "peer became inactive", "peer * became inactive", "failed to reach the peer",
         "the connection with * became inactive", "failed to get version", "cannot get the version of member", "failed to dial ", "failed to read ", "failed to write "],
-        |parser| Some(LogEvent::Misses { peer: parser.peer_id()?, why: PeerError::classify(&parser.error_text()) })),
+        |parser| Some(LogEvent::PeerConnectionFailed { peer: parser.peer_id()?, error: PeerError::classify(&parser.error_text()) })),
     // The buffer also fills up if the peer is reachable but slow.
-    (&["dropped internal Raft message"], |parser| (parser.field("remote-peer-active")? == "false").then_some(LogEvent::Misses { peer: parser.peer_id()?, why: PeerError::Timeout })),
+    (&["dropped internal Raft message"], |parser| (parser.field("remote-peer-active")? == "false").then_some(LogEvent::PeerConnectionFailed { peer: parser.peer_id()?, error: PeerError::Timeout })),
     (&["prober detected unhealthy status", "health check for peer "],
-        |parser| Some(LogEvent::HasMissed { peer: parser.peer_id()?, why: PeerError::classify(&parser.error_text()) })),
+        |parser| Some(LogEvent::PeerProbeFailed { peer: parser.peer_id()?, error: PeerError::classify(&parser.error_text()) })),
     (&["rejected connection"], |parser| parser.parse_tls_rejection()),
-    (&["request *cluster ID mismatch"], |parser| Some(LogEvent::from_symptom(Symptom::Foreign, parser.peer_id().unwrap_or(0), 0))),
+    (&["request *cluster ID mismatch"], |parser| Some(LogEvent::from_symptom(Symptom::ClusterIdMismatch, parser.peer_id().unwrap_or(0), 0))),
     (&["prober found high clock drift", "the clock difference against peer "],
-        |parser| Some(LogEvent::from_symptom(Symptom::Ahead, parser.peer_id()?, parser.duration_us("clock-drift", "[")?))),
+        |parser| Some(LogEvent::from_symptom(Symptom::ClockAhead, parser.peer_id()?, parser.duration_us("clock-drift", "[")?))),
 
     // Alarms. `NOSPACE` is the database quota; a full disk is logged as "no space left on device".
-    (&["alarm disarmed"], |parser| Some(LogEvent::Disarmed(parser.parse_alarm()?))),
+    (&["alarm disarmed"], |parser| Some(LogEvent::AlarmDisarmed(parser.parse_alarm()?))),
     (&["alarm raised", "alarm * raised", "serving /health false due to an alarm", "/health error due to"],
         |parser| Some(LogEvent::from_symptom(parser.parse_alarm()?, parser.peer_id().unwrap_or(0), 0))),
-    (&["message exceeded backend quota", "applying raft message exceeded backend quota"], |_| Some(LogEvent::from_symptom(Symptom::Full, 0, 0))),
-    (&["failed to apply request"], |parser| parser.error_text().ends_with("no space").then_some(LogEvent::from_symptom(Symptom::Full, 0, 0))),
+    (&["message exceeded backend quota", "applying raft message exceeded backend quota"], |_| Some(LogEvent::from_symptom(Symptom::NoSpace, 0, 0))),
+    (&["failed to apply request"], |parser| parser.error_text().ends_with("no space").then_some(LogEvent::from_symptom(Symptom::NoSpace, 0, 0))),
     (&["Detected compaction hash mismatch", "found hash mismatch", "same compact revision then hashes must match"],
         |_| Some(LogEvent::from_symptom(Symptom::Corrupt, 0, 0))),
 
@@ -117,7 +117,7 @@ pub fn parse_message(message: &LogMessage<'_>, metadata: &mut TextsAndConfig) ->
     {
         return (0, event);
     } else if message.origin == Origin::Host {
-        return (0, LogEvent::Runs);
+        return (0, LogEvent::Routine);
     }
     let raft = raft_messages::parse_message(&message.text, &mut metadata.texts);
     let mut parser = MessageParser { message, metadata };
@@ -129,11 +129,11 @@ pub fn parse_message(message: &LogMessage<'_>, metadata: &mut TextsAndConfig) ->
         None => rules.find_map(|(_, parse)| parse(&mut parser)),
     };
     let event = event.or_else(|| parser.fallback_event());
-    let event = event.unwrap_or(LogEvent::Runs);
+    let event = event.unwrap_or(LogEvent::Routine);
     let author = raft.map(|(author, _)| author).or_else(|| match event {
         // Few uninteresting lines have a member ID, so don't search them.
-        LogEvent::Runs | LogEvent::Harmless => None,
-        LogEvent::Restarts { .. } | LogEvent::ForcesNewCluster if message.fields.is_none() => {
+        LogEvent::Routine | LogEvent::Harmless => None,
+        LogEvent::RaftStarted { .. } | LogEvent::ForcesNewCluster if message.fields.is_none() => {
             parser.peer_id()
         }
         _ => parse_member_id(&parser.field("local-member-id")?),
@@ -196,7 +196,7 @@ impl MessageParser<'_> {
 
     fn fatal_event(&mut self) -> Option<LogEvent> {
         let text = self.message.text_with_error();
-        Some(LogEvent::Fails(self.intern(&text)))
+        Some(LogEvent::FatalError(self.intern(&text)))
     }
 
     /// Classifies a message that no rule matches, by its log level and keywords.
@@ -216,37 +216,48 @@ impl MessageParser<'_> {
 
     fn parse_alarm(&self) -> Option<Symptom> {
         let alarm = self.field_or_text_between("alarm", "", "\n")?;
-        let kinds = [("NOSPACE", Symptom::Full), ("CORRUPT", Symptom::Corrupt)];
+        let kinds = [("NOSPACE", Symptom::NoSpace), ("CORRUPT", Symptom::Corrupt)];
         Some(kinds.iter().find(|(name, _)| alarm.contains(name))?.1)
     }
 
-    fn parse_peer_urls(&mut self, field: &str, joins: bool) -> Option<LogEvent> {
+    fn parse_peer_urls(&mut self, field: &str, is_added: bool) -> Option<LogEvent> {
         let id = self.peer_id()?;
         let urls = self.intern(
             &self
                 .field_or_text_between(field, "[", "]")
                 .unwrap_or_default(),
         );
-        Some(LogEvent::Lives { id, urls, joins })
+        Some(LogEvent::PeerUrls { id, urls, is_added })
     }
 
     /// Parses a "rejected connection" message that reports a TLS error. Returns `None` for any other reason, because
     /// etcd also logs this message for harmless port probes.
     fn parse_tls_rejection(&mut self) -> Option<LogEvent> {
         let address = self.field_or_text_between("remote-addr", "from \"", "\"")?;
-        let why = self.field_or_text_between("error", "\" (", "\", ServerName")?;
-        let why = why.trim_start_matches("error \"");
+        let message = self.field_or_text_between("error", "\" (", "\", ServerName")?;
+        let message = message.trim_start_matches("error \"");
         // Drop the port and the current time, which differ for every connection.
         let host = address.rsplit_once(':').map_or(&*address, |(host, _)| host);
-        let (error, times) = why.split_once(": current time ").unwrap_or((why, ""));
-        let mut why = error.replace("\\\"", "\"");
+        let (error, times) = message
+            .split_once(": current time ")
+            .unwrap_or((message, ""));
+        let mut message = error.replace("\\\"", "\"");
         if let Some((_, validity)) = times.split_once(" is ") {
-            why += &format!(": current time … is {validity}");
+            message += &format!(": current time … is {validity}");
         }
-        (why.contains("tls: ") || PeerError::classify(&why) == PeerError::Certificate).then(|| {
-            let (host, why) = (self.intern(host), self.intern(&why));
-            LogEvent::from_symptom(Symptom::Refused { host, why }, 0, 0)
-        })
+        (message.contains("tls: ") || PeerError::classify(&message) == PeerError::Certificate).then(
+            || {
+                let (host, message) = (self.intern(host), self.intern(&message));
+                LogEvent::from_symptom(
+                    Symptom::TlsRejected {
+                        host,
+                        error: message,
+                    },
+                    0,
+                    0,
+                )
+            },
+        )
     }
 
     fn parse_config(&mut self) -> Option<LogEvent> {
@@ -261,7 +272,7 @@ impl MessageParser<'_> {
         self.metadata.initial_clusters.push(cluster);
         Some(LogEvent::Configured {
             name,
-            is_text: false,
+            is_text_format: false,
         })
     }
 
@@ -274,7 +285,7 @@ impl MessageParser<'_> {
             ("initial cluster", members) => members.clone_into(&mut cluster.members),
             (_, token) => token.clone_into(&mut cluster.token),
         }
-        Some(LogEvent::Runs)
+        Some(LogEvent::Routine)
     }
 }
 

@@ -65,9 +65,9 @@ impl<'a> IndexedLogs<'a> {
             from,
             to: times.max().unwrap_or(0),
         };
-        for (by, log) in logs.iter().enumerate() {
+        for (member, log) in logs.iter().enumerate() {
             this.processes.push(split_processes(&log.records));
-            for episode in find_episodes(logs, by, &this.processes[by], logged) {
+            for episode in find_episodes(logs, member, &this.processes[member], logged) {
                 let episodes = this.episodes.entry(episode.symptom).or_default();
                 episodes.push(episode);
             }
@@ -106,8 +106,8 @@ impl<'a> IndexedLogs<'a> {
 
     /// Returns the message of a log line. It is reread from the log file, unless the parsed event already holds it.
     pub fn message_text(&self, line: &Record) -> String {
-        use LogEvent::{Exits, Fails, Rebooted, ToldToStop};
-        if let Fails(id) | Exits(id) | Rebooted(id) | ToldToStop(id) = line.event {
+        use LogEvent::{FatalError, ProcessExited, Rebooted, ShutdownSignal};
+        if let FatalError(id) | ProcessExited(id) | Rebooted(id) | ShutdownSignal(id) = line.event {
             return self.metadata.texts.get(id).to_owned();
         }
         let text = self.raw_text(line);
@@ -149,10 +149,10 @@ impl<'a> IndexedLogs<'a> {
 
     /// Returns the periods during which members logged a symptom that `is_wanted` accepts. Overlapping reports of the
     /// same problem from different members are merged into one period.
-    pub fn merged_episodes(&self, is_wanted: impl Fn(Symptom) -> bool) -> Vec<Episode<'a>> {
+    pub fn merged_episodes(&self, is_selected: impl Fn(Symptom) -> bool) -> Vec<Episode<'a>> {
         let episodes = self.episodes.values();
-        let wanted = episodes.filter(|episodes| is_wanted(episodes[0].symptom));
-        wanted.flat_map(|list| merge_episodes(list)).collect()
+        let selected = episodes.filter(|episodes| is_selected(episodes[0].symptom));
+        selected.flat_map(|list| merge_episodes(list)).collect()
     }
 
     /// Returns whether `member` had no leader at some time in `from..=to`.
@@ -195,7 +195,9 @@ impl<'a> IndexedLogs<'a> {
     /// Returns the index of the member that was most recently elected leader as of `at`.
     pub fn leader_at(&self, at: Timestamp) -> Option<usize> {
         let mut before = self.leaderships.iter().rev();
-        before.find(|led| led.from <= at).map(|led| led.leader)
+        before
+            .find(|leadership| leadership.from <= at)
+            .map(|leadership| leadership.leader)
     }
 
     /// Returns the size of the largest voter set in the logs, or 0 if they show none.
@@ -212,12 +214,15 @@ impl<'a> IndexedLogs<'a> {
 
     /// Returns whether losing the members listed in `without` would leave the cluster with no quorum at time `at`.
     /// Returns `false` if the logs don't show the voter set.
-    pub fn lacks_quorum_without(&self, without: &[usize], at: Timestamp) -> bool {
+    pub fn lacks_quorum_without(&self, absent_members: &[usize], at: Timestamp) -> bool {
         let history = &self.voter_history;
         let known = history.partition_point(|(since, _)| *since <= at);
         history.get(known.max(1) - 1).is_some_and(|(_, ids)| {
             let voters = ids.iter().filter_map(|id| self.member_index(*id));
-            2 * voters.filter(|voter| without.contains(voter)).count() >= ids.len()
+            2 * voters
+                .filter(|voter| absent_members.contains(voter))
+                .count()
+                >= ids.len()
         })
     }
 }
@@ -225,14 +230,14 @@ impl<'a> IndexedLogs<'a> {
 /// Returns the `(time, voter IDs)` history in `log`, from configuration changes and the recipients of vote requests.
 fn voter_lists(log: &MemberLog, metadata: &TextsAndConfig) -> Vec<(Timestamp, Vec<u64>)> {
     let mut lists: Vec<(Timestamp, Vec<u64>)> = Vec::new();
-    let is_campaign = |line: &Record| matches!(line.event, LogEvent::Campaigns { .. });
+    let is_campaign = |line: &Record| matches!(line.event, LogEvent::ElectionStarted { .. });
     let rounds = log.records.split(is_campaign);
     let count = rounds.clone().count();
     for (round, lines) in rounds.enumerate() {
         let mut asked: BTreeSet<u64> = BTreeSet::from([log.id]);
         for line in lines {
             match line.event {
-                LogEvent::Asks(ballot) if round > 0 => asked.extend([ballot.peer]),
+                LogEvent::VoteRequestSent(ballot) if round > 0 => asked.extend([ballot.peer]),
                 LogEvent::Voters(list) => {
                     // A starting process logs the list again for each voter that it adds.
                     lists.pop_if(|(at, _)| line.at - *at < SECOND);

@@ -63,15 +63,18 @@ pub enum FindingKind {
     LostContact,
     SlowDisk {
         /// The duration of the slowest fsync in microseconds, or the longest heartbeat gap if no slow fsync was logged.
-        longest: i64,
+        #[serde(rename = "longest")]
+        longest_us: i64,
         /// Whether etcd measured a slow fsync. If not, the slow disk is only suspected because heartbeats were late.
         #[serde(rename = "sure")]
         measured: bool,
     },
     /// A process missed Raft ticks, because it got too little CPU time or was waiting for its disk.
-    Starved {
+    #[serde(rename = "Starved")]
+    CpuStarved {
         /// The longest gap between heartbeats, in microseconds, or 0 if none was late.
-        longest: i64,
+        #[serde(rename = "longest")]
+        longest_us: i64,
     },
     /// The leader lost leadership, although it neither exited nor was partitioned. If the [`Finding`]'s `change` is
     /// `None`, the logs show only that its `members` had no leader. Otherwise its fields may give the reason:
@@ -82,7 +85,8 @@ pub enum FindingKind {
     #[serde(rename = "Foreign")]
     ClusterIdMismatch,
     /// Members rejected incoming connections because of a TLS error, such as a bad certificate.
-    Certificate {
+    #[serde(rename = "Certificate")]
+    TlsRejected {
         /// The host that the connections came from.
         address: String,
         /// The TLS error message from the log.
@@ -117,7 +121,8 @@ pub enum FindingKind {
     },
     SlowRequests {
         /// The latency of the slowest request, in microseconds, or 0 if the requests timed out.
-        longest: i64,
+        #[serde(rename = "longest")]
+        longest_us: i64,
         /// The number of warnings. etcd may log one request twice.
         #[serde(rename = "times")]
         count: u32,
@@ -148,7 +153,7 @@ impl FindingKind {
             FindingKind::NoSpace => ("no space", 7, AVAILABLE, LOGGED),
             FindingKind::Failed { .. } => ("failed", 5, UNAVAILABLE, LOGGED),
             FindingKind::ClusterIdMismatch => ("other cluster", 5, AVAILABLE, LOGGED),
-            FindingKind::Certificate { .. } => ("certificate", 5, AVAILABLE, LOGGED),
+            FindingKind::TlsRejected { .. } => ("certificate", 5, AVAILABLE, LOGGED),
             FindingKind::Killed => ("killed", 4, UNAVAILABLE, INFERRED),
             FindingKind::Exited(_) => ("gone", 4, UNAVAILABLE, INFERRED),
             FindingKind::Paused => ("paused", 4, UNAVAILABLE, INFERRED),
@@ -156,7 +161,7 @@ impl FindingKind {
             FindingKind::LeaderLost => ("leader lost", 4, AVAILABLE, INFERRED),
             FindingKind::LostContact => ("lost contact", 3, AVAILABLE, INFERRED),
             FindingKind::SlowDisk { measured, .. } => ("slow disk", 3, AVAILABLE, *measured),
-            FindingKind::Starved { .. } => ("starved", 3, AVAILABLE, INFERRED),
+            FindingKind::CpuStarved { .. } => ("starved", 3, AVAILABLE, INFERRED),
             FindingKind::Unreachable { .. } => ("unreachable", 3, AVAILABLE, LOGGED),
             FindingKind::Stopped { .. } => ("stopped", 2, UNAVAILABLE, LOGGED),
             FindingKind::LeadershipTransfer { .. } => ("moved the lead", 2, AVAILABLE, LOGGED),
@@ -181,7 +186,7 @@ impl FindingKind {
 
     /// Returns whether the affected members stay available but delay the cluster: a slow disk or CPU starvation.
     pub(crate) fn is_slow_member(&self) -> bool {
-        matches!(self, Self::SlowDisk { .. } | Self::Starved { .. })
+        matches!(self, Self::SlowDisk { .. } | Self::CpuStarved { .. })
     }
 
     /// Returns whether this finding is about latency: a slow member or slow requests.
@@ -209,7 +214,7 @@ impl FindingKind {
     pub fn quoted_texts_mut(&mut self) -> Vec<&mut String> {
         match self {
             Self::Failed { message, .. } => vec![message],
-            Self::Certificate { address, error } => vec![address, error],
+            Self::TlsRejected { address, error } => vec![address, error],
             _ => Vec::new(),
         }
     }
@@ -219,9 +224,11 @@ impl FindingKind {
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize, Deserialize)]
 pub struct LeaderChange {
     /// The previous leader.
-    pub before: usize,
+    #[serde(rename = "before")]
+    pub old_leader: usize,
     /// The new leader, or `None` if no leader was elected before the logs end.
-    pub next: Option<usize>,
+    #[serde(rename = "next")]
+    pub new_leader: Option<usize>,
     /// The time of the new leader's election, or the end of the logs if there was none.
     pub at: Timestamp,
     /// The length of the leaderless period before `at`, in microseconds, or [`LeaderChange::UNKNOWN_GAP`].
@@ -262,9 +269,11 @@ pub struct Finding {
     /// The earliest possible end time, set only if the end is uncertain. `until` is then the latest possible end time.
     pub until_earliest: Option<Timestamp>,
     /// The leader change that this problem caused, if any.
-    pub change: Option<LeaderChange>,
+    #[serde(rename = "change")]
+    pub leader_change: Option<LeaderChange>,
     /// The snapshot that the member needed to catch up afterwards. For slow requests, the one that it was waiting for.
-    pub caught_up: Option<SnapshotCatchUp>,
+    #[serde(rename = "caught_up")]
+    pub snapshot_catch_up: Option<SnapshotCatchUp>,
     /// The log lines that support the finding.
     pub lines: Vec<LineRef>,
 }
@@ -278,21 +287,21 @@ impl Finding {
             from_latest: from,
             until: None,
             until_earliest: None,
-            change: None,
-            caught_up: None,
+            leader_change: None,
+            snapshot_catch_up: None,
             lines: Vec::new(),
         }
     }
 
     /// Creates a finding for `episode`, a period in which a symptom was logged, and cites its first and last lines.
     pub(crate) fn from_episode(
-        what: FindingKind,
+        kind: FindingKind,
         members: Vec<usize>,
         episode: &Episode<'_>,
     ) -> Finding {
         let ((until, earliest), lines) = (episode.end_bounds(), &episode.lines);
         let lines = lines.iter().take(2).chain(lines.last()).copied();
-        let finding = Finding::new(what, members, episode.from).with_end(until, earliest);
+        let finding = Finding::new(kind, members, episode.from).with_end(until, earliest);
         finding.with_lines(lines).with_lines(episode.recovery_line)
     }
 
@@ -323,7 +332,10 @@ impl Finding {
     pub(crate) fn is_unexplained_leader_loss(&self) -> bool {
         let is_plain =
             self.kind == FindingKind::LeaderLost && self.until.is_none() && self.members.len() == 1;
-        is_plain && self.change.is_some_and(|change| change.leaderless_us <= 0)
+        is_plain
+            && self
+                .leader_change
+                .is_some_and(|change| change.leaderless_us <= 0)
     }
 
     /// Returns whether the finding is a start with `--force-new-cluster`.
@@ -358,11 +370,11 @@ impl Finding {
 
     /// Returns the sort key for reports: most severe first, then longest leaderless period, then earliest start.
     pub fn severity_sort_key(&self) -> (std::cmp::Reverse<(u8, i64)>, Timestamp) {
-        let unplanned = self.change.filter(|change| !change.graceful);
+        let unplanned = self.leader_change.filter(|change| !change.graceful);
         let weight = self.kind.properties().1 + u8::from(unplanned.is_some());
         // A forced new cluster can lose data, like corruption.
         let weight = weight + 9 * u8::from(self.is_forced_new_cluster());
-        let without = unplanned.map_or(0, |change| change.leaderless_us);
-        (std::cmp::Reverse((weight, without)), self.from)
+        let leaderless_us = unplanned.map_or(0, |change| change.leaderless_us);
+        (std::cmp::Reverse((weight, leaderless_us)), self.from)
     }
 }

@@ -5,15 +5,15 @@ use super::stamp::{self, Stamp};
 use std::borrow::Cow;
 
 /// The timestamp, level and message of a line.
-type Parts<'a> = (Option<Stamp>, &'a str, Cow<'a, str>);
+type HostLineParts<'a> = (Option<Stamp>, &'a str, Cow<'a, str>);
 
-pub fn parse_line(line: &str) -> Option<Parts<'_>> {
+pub fn parse_line(line: &str) -> Option<HostLineParts<'_>> {
     let parsed = parse_logfmt(line).or_else(|| parse_terminal(line));
     parsed.or_else(|| parse_klog(line))
 }
 
 /// Parses `time="2026-03-10T10:00:05Z" level=warning msg="…" error="…"`.
-fn parse_logfmt(line: &str) -> Option<Parts<'_>> {
+fn parse_logfmt(line: &str) -> Option<HostLineParts<'_>> {
     let (time, rest) = line
         .strip_prefix("time=\"")
         .map_or(("", line), split_string);
@@ -24,7 +24,7 @@ fn parse_logfmt(line: &str) -> Option<Parts<'_>> {
 }
 
 /// Parses logrus's terminal format, `WARN[0052] …`. The brackets hold the seconds since startup, or a timestamp.
-fn parse_terminal(line: &str) -> Option<Parts<'_>> {
+fn parse_terminal(line: &str) -> Option<HostLineParts<'_>> {
     let level = match line.get(..5)? {
         "DEBU[" | "INFO[" => "info",
         "WARN[" => "warning",
@@ -38,7 +38,7 @@ fn parse_terminal(line: &str) -> Option<Parts<'_>> {
 }
 
 /// Parses `E0310 10:00:00.123456     700 leaderelection.go:332] …`.
-fn parse_klog(line: &str) -> Option<Parts<'_>> {
+fn parse_klog(line: &str) -> Option<HostLineParts<'_>> {
     let level = line.get(..1).filter(|level| "IWEF".contains(level))?;
     let (month, day) = (line.get(1..3)?, line.get(3..5)?);
     let time = line.get(5..21).filter(|time| time.starts_with(' '))?;

@@ -43,17 +43,17 @@ pub fn parse_message(text: &str, texts: &mut TextInterner) -> Option<LogEvent> {
     let has_timed_out = is("*start operation timed out") || is("*atchdog timeout");
     Some(
         if is_etcd_unit && (is("*ain process exited") || is("*'oom-kill'")) {
-            LogEvent::Exits(texts.intern(text))
+            LogEvent::ProcessExited(texts.intern(text))
         } else if is_etcd_unit && has_timed_out || killed.is_some_and(runs_etcd) {
-            LogEvent::Fails(texts.intern(text))
+            LogEvent::FatalError(texts.intern(text))
         } else if stopping
             .is_some_and(|rest| is_etcd_unit || descriptions.any(|it| rest.starts_with(it)))
         {
-            LogEvent::ToldToStop(texts.intern(""))
+            LogEvent::ShutdownSignal(texts.intern(""))
         } else if is(TEMPORARY_START) {
-            LogEvent::Begins(StartupPhase::Program)
+            LogEvent::Startup(StartupPhase::ProcessLaunched)
         } else if is("Errors present on etcd cluster*alarm:NOSPACE") {
-            LogEvent::from_symptom(Symptom::Full, 0, 0)
+            LogEvent::from_symptom(Symptom::NoSpace, 0, 0)
         } else {
             return None;
         },

@@ -71,12 +71,12 @@ pub fn find_leaderships(
 fn leader_mentions(logs: &[MemberLog]) -> (Vec<Leadership<'_>>, Vec<Leadership<'_>>) {
     let (mut claims, mut earlier) = (Vec::new(), Vec::new());
     let index_of = |id: u64| logs.iter().position(|log| log.id == id);
-    for (by, log) in logs.iter().enumerate() {
+    for (observer, log) in logs.iter().enumerate() {
         // The time at which this member answered a vote request, by term.
         let mut voted: HashMap<u64, Timestamp> = HashMap::new();
         let (mut term_resets, mut last_term) = (0, 0);
         for line in &log.records {
-            if let LogEvent::Becomes(_, term) = line.event {
+            if let LogEvent::RoleChanged(_, term) = line.event {
                 term_resets += u32::from(term < std::mem::replace(&mut last_term, term));
             }
             let leads = |leader, term, was_elected| Leadership {
@@ -92,24 +92,29 @@ fn leader_mentions(logs: &[MemberLog]) -> (Vec<Leadership<'_>>, Vec<Leadership<'
                 next_elected_at: None,
             };
             match line.event {
-                LogEvent::Becomes(LoggedRole::Leader, term) => claims.push(leads(by, term, true)),
-                LogEvent::Answers(ballot, reply) if !ballot.pre && reply != VoteReply::Ignored => {
+                LogEvent::RoleChanged(LoggedRole::Leader, term) => {
+                    claims.push(leads(observer, term, true))
+                }
+                LogEvent::VoteRequestHandled(ballot, reply)
+                    if !ballot.is_pre_vote && reply != VoteReply::Ignored =>
+                {
                     voted.extend([(ballot.term, line.at)])
                 }
-                LogEvent::Follows {
+                LogEvent::LeaderChanged {
                     leader,
-                    before,
+                    previous_leader,
                     term,
                 } => {
                     // If a new leader follows immediately, `term` is the new leader's term.
                     let old_term = term.saturating_sub(u64::from(leader != 0));
-                    earlier.extend(index_of(before).map(|lost| leads(lost, old_term, false)));
+                    earlier
+                        .extend(index_of(previous_leader).map(|lost| leads(lost, old_term, false)));
                     // The line dates the election only if this member has just voted in it.
                     let is_voter = voted.get(&term).is_some_and(|at| line.at - at < 2 * SECOND);
-                    let claim = |index| leads(index, term, is_voter || index == by);
+                    let claim = |index| leads(index, term, is_voter || index == observer);
                     claims.extend(index_of(leader).map(claim));
                 }
-                LogEvent::Slow(SlowOp::Heartbeat, _) => earlier.push(leads(by, 0, false)),
+                LogEvent::Slow(SlowOp::Heartbeat, _) => earlier.push(leads(observer, 0, false)),
                 _ => {}
             }
         }
@@ -127,12 +132,16 @@ impl<'a> Leadership<'a> {
         let mut processes = lines(&logs[self.leader]).split(is_restart);
         let own_lines = processes.next().unwrap_or_default();
         self.step_down_line = own_lines.iter().find(|line| match line.event {
-            LogEvent::IsBehind { term, .. } => {
+            LogEvent::HigherTermSeen { term, .. } => {
                 term >= self.term + u64::from(self.is_election_logged)
             }
-            LogEvent::Follows { before, term, .. } => before == id && term >= self.term,
-            LogEvent::Tells { topic, .. } => {
-                topic == Symptom::Leaderless && !self.is_election_logged
+            LogEvent::LeaderChanged {
+                previous_leader,
+                term,
+                ..
+            } => previous_leader == id && term >= self.term,
+            LogEvent::SymptomReported { symptom, .. } => {
+                symptom == Symptom::Leaderless && !self.is_election_logged
             }
             event => event == LogEvent::StepsDown,
         });
@@ -141,8 +150,11 @@ impl<'a> Leadership<'a> {
         let mut lost: Vec<&Record> = followers.clone().filter_map(lost).collect();
         lost.shared_sort_by_key(|line| line.at);
         // A single follower may just be partitioned. The leader is gone once its remaining followers are no quorum.
-        let enough = lost.get(logs.len().div_ceil(2) - 1);
-        let ends = enough.copied().into_iter().chain(self.step_down_line);
+        let quorum_loss_line = lost.get(logs.len().div_ceil(2) - 1);
+        let ends = quorum_loss_line
+            .copied()
+            .into_iter()
+            .chain(self.step_down_line);
         let last = lost.last().filter(|last| {
             let continues =
                 |lines: &[Record], us| lines.last().is_some_and(|line| line.at >= last.at + us);
@@ -150,34 +162,34 @@ impl<'a> Leadership<'a> {
             self.next_elected_at.is_some()
                 || lost.len() >= watching && !continues(own_lines, 2 * election)
         });
-        let Some(gone) = ends.map(|line| line.at).min().or(last.map(|last| last.at)) else {
+        let Some(lost_at) = ends.map(|line| line.at).min().or(last.map(|last| last.at)) else {
             return;
         };
         // A follower also logs the loss of its leader during a leadership transfer, which isn't a timeout. One that
         // times out much later was paused.
         let is_missed = |line: &&Record| {
-            (gone - 2 * election..=gone + 3 * election).contains(&line.at)
-                && !matches!(line.event, LogEvent::Follows { .. })
+            (lost_at - 2 * election..=lost_at + 3 * election).contains(&line.at)
+                && !matches!(line.event, LogEvent::LeaderChanged { .. })
         };
         // Without pre-vote, a minority can raise its term and depose a leader that still has a quorum. Its earlier
         // timeouts then say nothing about the leader.
         let is_disrupted = self.step_down_line.is_some_and(|down| {
-            let is_pre_vote = |line: &Record| matches!(line.event, LogEvent::Becomes(LoggedRole::PreCandidate, _));
-            matches!(down.event, LogEvent::IsBehind { term, .. } if next_term.is_none_or(|next| next > term))
-                && enough.is_none_or(|line| line.at >= down.at)
+            let is_pre_vote = |line: &Record| matches!(line.event, LogEvent::RoleChanged(LoggedRole::PreCandidate, _));
+            matches!(down.event, LogEvent::HigherTermSeen { term, .. } if next_term.is_none_or(|next| next > term))
+                && quorum_loss_line.is_none_or(|line| line.at >= down.at)
                 && !logs.iter().flat_map(lines).any(is_pre_vote)
         });
         self.follower_timeout_line = lost.into_iter().find(is_missed).filter(|_| !is_disrupted);
-        let heard = self
+        let last_contact = self
             .follower_timeout_line
             .map(|missed| missed.at - election);
-        let ends = [heard, self.step_down_line.map(|line| line.at)];
+        let ends = [last_contact, self.step_down_line.map(|line| line.at)];
         self.last_contact = ends.into_iter().flatten().min().map(|at| at.max(self.from));
     }
 }
 
 fn is_restart(line: &Record) -> bool {
-    matches!(line.event, LogEvent::Restarts { .. })
+    matches!(line.event, LogEvent::RaftStarted { .. })
 }
 
 /// Returns the line among a follower's `lines` that shows its final loss of contact with the leader `led`, given as
@@ -189,19 +201,20 @@ fn lost_contact_line<'a>(
     led: (u64, u64),
     election: i64,
 ) -> Option<&'a Record> {
-    let follows =
-        |event| matches!(event, LogEvent::Follows { leader, term, .. } if (leader, term) == led);
+    let follows = |event| matches!(event, LogEvent::LeaderChanged { leader, term, .. } if (leader, term) == led);
     let since = lines.rsplit(|line| follows(line.event)).next()?;
     let is_loss = |line: &Record| match line.event {
-        LogEvent::Campaigns { .. } | LogEvent::Follows { leader: 0, .. } => true,
-        LogEvent::Answers(ballot, VoteReply::Granted) => ballot.pre,
+        LogEvent::ElectionStarted { .. } | LogEvent::LeaderChanged { leader: 0, .. } => true,
+        LogEvent::VoteRequestHandled(ballot, VoteReply::Granted) => ballot.is_pre_vote,
         _ => false,
     };
     let index = since.iter().position(is_loss)?;
     let lost = &since[index];
     // The next change of leader names the one that the member had, if any.
     let before = since[index..].iter().find_map(|line| match line.event {
-        LogEvent::Follows { before, .. } => Some(before),
+        LogEvent::LeaderChanged {
+            previous_leader, ..
+        } => Some(previous_leader),
         _ => None,
     });
     // A member without a leader campaigns at least every two election timeouts, unless it learns of a new term.
@@ -209,7 +222,7 @@ fn lost_contact_line<'a>(
         let is_new_term = |line: &Record| {
             matches!(
                 line.event,
-                LogEvent::IsBehind { .. } | LogEvent::Becomes(..)
+                LogEvent::HigherTermSeen { .. } | LogEvent::RoleChanged(..)
             )
         };
         log.records[0].at < lost.at - 2 * election && !since[..index].iter().any(is_new_term)

@@ -62,7 +62,7 @@ mod warnings;
 
 pub use finding::{Finding, FindingKind, LeaderChange, LineRef, SnapshotCatchUp};
 pub use log_event::PeerError;
-pub use mask::{Anonymizer, mask};
+pub use mask::{Anonymizer, anonymize};
 pub use members::IncidentMember;
 pub use outages::Outages;
 pub use persistence::MAX_LINK_CHARS;
@@ -91,7 +91,8 @@ pub struct Leadership {
     /// The time of the election, or of the first log line if the member was already leader.
     pub from: Timestamp,
     /// Whether the logs show the election. `false` if the member was already leader when they begin.
-    pub elected: bool,
+    #[serde(rename = "elected")]
+    pub is_election_logged: bool,
 }
 
 /// The result of analysing a cluster's logs. It holds everything that the app displays, so it can be saved and reopened
@@ -106,7 +107,8 @@ pub struct Incident {
     #[serde(rename = "reigns")]
     pub leaderships: Vec<Leadership>,
     /// The timeline of each member's states, in the order of `members`.
-    pub lanes: Vec<Vec<StateInterval>>,
+    #[serde(rename = "lanes")]
+    pub state_timelines: Vec<Vec<StateInterval>>,
     /// The vote requests and responses of all elections, sorted by send time.
     pub votes: Vec<Vote>,
     /// The times of the first and last log lines.
@@ -115,9 +117,11 @@ pub struct Incident {
     #[serde(rename = "election")]
     pub election_timeout: (i64, bool),
     /// The heartbeat interval, in microseconds.
-    pub heartbeat: i64,
+    #[serde(rename = "heartbeat")]
+    pub heartbeat_us: i64,
     /// The largest number of voting members at any time, or 0 if the logs don't show it.
-    pub voters: usize,
+    #[serde(rename = "voters")]
+    pub max_voters: usize,
     /// The name of each input file, and whether it contains etcd log lines.
     pub files: Vec<(String, bool)>,
     /// The text of the quoted log lines, keyed by `file_index:line_number`.
@@ -177,14 +181,14 @@ impl Reader {
             to => (evidence.from, to),
         };
         let files = self.files.iter().map(|file| file.name.clone()).zip(used);
-        let reigns = evidence.leaderships.iter().map(|led| Leadership {
-            leader: led.leader,
-            term: led.term,
-            from: led.from,
-            elected: led.is_election_logged,
+        let reigns = evidence.leaderships.iter().map(|leadership| Leadership {
+            leader: leadership.leader,
+            term: leadership.term,
+            from: leadership.from,
+            is_election_logged: leadership.is_election_logged,
         });
         Incident {
-            lanes: state_timeline::build_lanes(&evidence, &findings),
+            state_timelines: state_timeline::build_state_timelines(&evidence, &findings),
             votes: state_timeline::collect_votes(&evidence),
             leaderships: reigns.collect(),
             span,
@@ -192,11 +196,11 @@ impl Reader {
                 evidence.election_timeout_us,
                 self.metadata.election_timeout_us > 0,
             ),
-            heartbeat: match self.metadata.heartbeat_us {
+            heartbeat_us: match self.metadata.heartbeat_us {
                 0 => evidence.election_timeout_us / 10,
                 us => us,
             },
-            voters: evidence.max_voters(),
+            max_voters: evidence.max_voters(),
             files: files.collect(),
             quotes: self.collect_quotes(&findings, &observations),
             members: logs.iter().map(|log| log.member.clone()).collect(),

@@ -17,22 +17,22 @@ pub enum LoggedRole {
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Debug)]
 pub enum StartupPhase {
     /// The etcd binary has been launched.
-    Program,
+    ProcessLaunched,
     /// The server has read its configuration.
-    Server,
+    ConfigLoaded,
     /// The server has loaded its member ID.
     MemberLoaded,
     /// The Raft node has started.
-    Raft,
+    RaftStarted,
     /// The server is applying the entries of its Raft log.
-    Entries,
+    ApplyingEntries,
 }
 
 /// A member's response to a vote request.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum VoteReply {
     Granted,
-    Refused,
+    Rejected,
     /// The voter sent no response, because it recently heard from a leader (leader stickiness).
     Ignored,
 }
@@ -128,7 +128,7 @@ pub struct Ballot {
     pub peer: u64,
     pub term: u64,
     /// Whether this is a pre-vote.
-    pub pre: bool,
+    pub is_pre_vote: bool,
 }
 
 /// A condition or one-off occurrence that a member reports in its log.
@@ -139,9 +139,9 @@ pub enum Symptom {
     /// The member has no leader.
     Leaderless,
     /// The member ignores a peer's vote request, because it is still hearing from the leader.
-    Ignored,
+    VoteRequestIgnored,
     /// Requests to the member time out.
-    Stalled,
+    RequestTimeouts,
     /// The member's fsyncs, heartbeats, ticks or writes are slow.
     Slow,
     /// The member's reads are slow. Unlike slow writes, slow reads don't indicate a slow disk.
@@ -149,19 +149,19 @@ pub enum Symptom {
     /// The member has finished defragmenting its database.
     Defragmented,
     /// The database has reached its quota (`NOSPACE` alarm).
-    Full,
+    NoSpace,
     /// The members' data is inconsistent (`CORRUPT` alarm).
     Corrupt,
     /// A peer belongs to a different cluster (cluster ID mismatch).
-    Foreign,
+    ClusterIdMismatch,
     /// The member rejects connections from `host` with the TLS error message `why`.
-    Refused { host: TextId, why: TextId },
+    TlsRejected { host: TextId, error: TextId },
     /// The member's clock is ahead of a peer's clock.
-    Ahead,
+    ClockAhead,
     /// A member was added to the cluster.
     MemberAdded,
     /// A member was removed from the cluster.
-    Removed,
+    MemberRemoved,
 }
 
 /// The kind of operation that etcd logged as slow.
@@ -183,7 +183,7 @@ pub enum SlowOp {
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum LogEvent {
     /// An uninteresting line, which only shows that the process is running.
-    Runs,
+    Routine,
     /// A warning that healthy members log too.
     Harmless,
     /// An unrecognized warning or error.
@@ -191,106 +191,129 @@ pub enum LogEvent {
     /// A warning that may be from another program. It is listed, but takes no part in diagnosis.
     OtherProgram,
     /// The member applies a committed entry, such as a compaction.
-    Commits,
+    EntryApplied,
     /// A starting process removes all other members, because of `--force-new-cluster`.
     ForcesNewCluster,
     /// A starting process has reached the given startup phase.
-    Begins(StartupPhase),
+    Startup(StartupPhase),
     /// A starting process logs its configuration, with its member name. In the text format (`is_text`), this is never
     /// the first startup line, and etcd 3.3 logs it only after opening the database.
-    Configured { name: TextId, is_text: bool },
+    Configured { name: TextId, is_text_format: bool },
     /// The member is ready to serve client requests.
     Ready,
     /// The member failed to publish its attributes through Raft, so it isn't serving clients yet.
-    Unannounced,
+    PublishFailed,
     /// The process received the named shutdown signal. The name is empty if only the service manager reports the stop.
-    ToldToStop(TextId),
+    ShutdownSignal(TextId),
     /// The process has shut down gracefully.
     Stopped,
     /// The process logs a fatal error with the given message.
-    Fails(TextId),
+    FatalError(TextId),
     /// The machine rebooted after the previous log line. Holds journald's reboot marker.
     Rebooted(TextId),
     /// The service manager reports that the process has exited, with the given message.
-    Exits(TextId),
+    ProcessExited(TextId),
 
     /// Member `id` has published its name.
-    Named { id: u64, name: TextId },
+    NamePublished { id: u64, name: TextId },
     /// Member `id` has the peer URLs `urls`. `joins` is set for "added member" lines, which may announce a new member.
-    Lives { id: u64, urls: TextId, joins: bool },
+    PeerUrls {
+        id: u64,
+        urls: TextId,
+        is_added: bool,
+    },
     /// The Raft configuration has changed. Holds the message that lists the voters.
     Voters(TextId),
 
     /// The member starts an election. `term` is its term before the election.
-    Campaigns { term: u64 },
+    ElectionStarted { term: u64 },
     /// The member takes on the given Raft role in the given term.
-    Becomes(LoggedRole, u64),
+    RoleChanged(LoggedRole, u64),
     /// The member sends a vote request.
-    Asks(Ballot),
+    VoteRequestSent(Ballot),
     /// The member grants, rejects or ignores a candidate's vote request.
-    Answers(Ballot, VoteReply),
+    VoteRequestHandled(Ballot, VoteReply),
     /// The member receives a response to its vote request. The flag is whether the vote was granted.
-    Hears(Ballot, bool),
+    VoteResponseReceived(Ballot, bool),
     /// The member's known leader changes from `before` to `leader`. Either is 0 for no leader.
-    Follows { leader: u64, before: u64, term: u64 },
+    LeaderChanged {
+        leader: u64,
+        previous_leader: u64,
+        term: u64,
+    },
     /// The member receives a message from `peer` with `term`, which is higher than its own.
-    IsBehind { peer: u64, term: u64 },
+    HigherTermSeen { peer: u64, term: u64 },
     /// The leader steps down because it hasn't heard from a quorum (CheckQuorum).
     StepsDown,
     /// The leader starts a leadership transfer to `peer`.
-    HandsOver { peer: u64, term: u64 },
+    TransferStarted { peer: u64, term: u64 },
     /// The member receives `MsgTimeoutNow` from the leader `peer`, as the target of a leadership transfer.
-    TakesOver { peer: u64, term: u64 },
+    TimeoutNowReceived { peer: u64, term: u64 },
 
     /// The member has established a connection to `peer`.
-    Reaches { peer: u64 },
+    PeerConnected { peer: u64 },
     /// The member has lost its connection to `peer` or can't connect, with the error `why`.
-    Misses { peer: u64, why: PeerError },
+    PeerConnectionFailed { peer: u64, error: PeerError },
     /// A recent health check of `peer` failed with `why`. etcd repeats this line for seconds after the peer is back.
-    HasMissed { peer: u64, why: PeerError },
+    PeerProbeFailed { peer: u64, error: PeerError },
 
     /// An operation was slow, and took the given number of microseconds.
     Slow(SlowOp, i64),
     /// The member reports a symptom (`topic`), with the peer involved and a duration in microseconds (`us`). `peer` and
     /// `us` are 0 if the log line doesn't give them.
-    Tells { topic: Symptom, peer: u64, us: i64 },
-    /// An etcd alarm was disarmed. Holds the symptom that the alarm stands for, such as `Symptom::Full` for `NOSPACE`.
-    Disarmed(Symptom),
+    SymptomReported {
+        symptom: Symptom,
+        peer: u64,
+        duration_us: i64,
+    },
+    /// An etcd alarm was disarmed. Holds the symptom that the alarm stands for, such as `Symptom::NoSpace` for `NOSPACE`.
+    AlarmDisarmed(Symptom),
     /// The member starts to receive a database snapshot from `peer`.
-    ReceivesSnapshot { peer: u64 },
+    SnapshotReceiveStarted { peer: u64 },
     /// The member has received a database snapshot at Raft index `index` from `peer`.
-    GotStore { peer: u64, index: u64 },
+    SnapshotReceived { peer: u64, index: u64 },
     /// The member starts or restarts with the commit index `index`, which is 0 on first boot.
-    Restarts { index: u64 },
+    RaftStarted { index: u64 },
 }
 
 impl LogEvent {
-    pub const fn from_symptom(topic: Symptom, peer: u64, us: i64) -> LogEvent {
-        LogEvent::Tells { topic, peer, us }
+    pub const fn from_symptom(symptom: Symptom, peer: u64, duration_us: i64) -> LogEvent {
+        LogEvent::SymptomReported {
+            symptom,
+            peer,
+            duration_us,
+        }
     }
 
     pub fn is_recognized(self) -> bool {
-        !matches!(self, Self::Runs | Self::Unrecognized | Self::OtherProgram)
+        !matches!(
+            self,
+            Self::Routine | Self::Unrecognized | Self::OtherProgram
+        )
     }
 
     /// Returns the nonzero member IDs that the event mentions.
     pub fn member_ids_mut(&mut self) -> impl Iterator<Item = &mut u64> {
         let ids = match self {
-            LogEvent::Follows { leader, before, .. } => [Some(leader), Some(before)],
-            LogEvent::Named { id, .. }
-            | LogEvent::Lives { id, .. }
-            | LogEvent::Asks(Ballot { peer: id, .. })
-            | LogEvent::Answers(Ballot { peer: id, .. }, _)
-            | LogEvent::Hears(Ballot { peer: id, .. }, _)
-            | LogEvent::IsBehind { peer: id, .. }
-            | LogEvent::HandsOver { peer: id, .. }
-            | LogEvent::TakesOver { peer: id, .. }
-            | LogEvent::GotStore { peer: id, .. }
-            | LogEvent::ReceivesSnapshot { peer: id }
-            | LogEvent::Reaches { peer: id }
-            | LogEvent::Misses { peer: id, .. }
-            | LogEvent::HasMissed { peer: id, .. }
-            | LogEvent::Tells { peer: id, .. } => [Some(id), None],
+            LogEvent::LeaderChanged {
+                leader,
+                previous_leader,
+                ..
+            } => [Some(leader), Some(previous_leader)],
+            LogEvent::NamePublished { id, .. }
+            | LogEvent::PeerUrls { id, .. }
+            | LogEvent::VoteRequestSent(Ballot { peer: id, .. })
+            | LogEvent::VoteRequestHandled(Ballot { peer: id, .. }, _)
+            | LogEvent::VoteResponseReceived(Ballot { peer: id, .. }, _)
+            | LogEvent::HigherTermSeen { peer: id, .. }
+            | LogEvent::TransferStarted { peer: id, .. }
+            | LogEvent::TimeoutNowReceived { peer: id, .. }
+            | LogEvent::SnapshotReceived { peer: id, .. }
+            | LogEvent::SnapshotReceiveStarted { peer: id }
+            | LogEvent::PeerConnected { peer: id }
+            | LogEvent::PeerConnectionFailed { peer: id, .. }
+            | LogEvent::PeerProbeFailed { peer: id, .. }
+            | LogEvent::SymptomReported { peer: id, .. } => [Some(id), None],
             _ => [None, None],
         };
         ids.into_iter().flatten().filter(|id| **id != 0)

@@ -9,24 +9,24 @@ use std::net::IpAddr;
 use std::sync::LazyLock;
 
 /// Returns a copy of `incident` with fake names and addresses, and keys redacted. Member IDs are hashes and are kept.
-pub fn mask(incident: &Incident) -> Incident {
-    let mask = Anonymizer::new(incident);
-    let mut masked = incident.clone();
-    for (index, member) in masked.members.iter_mut().enumerate() {
+pub fn anonymize(incident: &Incident) -> Incident {
+    let anonymizer = Anonymizer::new(incident);
+    let mut anonymized = incident.clone();
+    for (index, member) in anonymized.members.iter_mut().enumerate() {
         member.name = fake_name(index);
         for url in &mut member.peer_urls {
             *url = format!("http://{}:2380", fake_address(index));
         }
     }
-    for (index, (file, _)) in masked.files.iter_mut().enumerate() {
+    for (index, (file, _)) in anonymized.files.iter_mut().enumerate() {
         *file = format!("log-{}", index + 1);
     }
-    let findings = masked.findings.iter_mut();
+    let findings = anonymized.findings.iter_mut();
     let quoted = findings.flat_map(|finding| finding.kind.quoted_texts_mut());
-    for text in masked.quotes.values_mut().chain(quoted) {
-        *text = mask.anonymize_line(text);
+    for text in anonymized.quotes.values_mut().chain(quoted) {
+        *text = anonymizer.anonymize_line(text);
     }
-    masked
+    anonymized
 }
 
 fn fake_name(index: usize) -> String {
@@ -113,46 +113,47 @@ impl Anonymizer {
     /// Anonymizes a log line or part of one, in a single pass, so that a replacement is never replaced again.
     pub fn anonymize_line(&self, line: &str) -> String {
         let line = redact_etcd_keys(line);
-        let words = blank_escapes(&line).to_ascii_lowercase();
+        let lowercase_line = blank_escapes(&line).to_ascii_lowercase();
         let mut addresses = find_addresses(&line).into_iter().peekable();
-        let (mut masked, mut copied) = (String::with_capacity(line.len()), 0);
+        let (mut anonymized, mut copied) = (String::with_capacity(line.len()), 0);
         for (start, _) in line.char_indices() {
             let mut end = if start < copied {
                 start
             } else {
-                self.known_word_end(&words, start)
+                self.known_word_end(&lowercase_line, start)
             };
             while let Some(address) = addresses.next_if(|it| it.start == start) {
                 end = end.max(address.end);
             }
             if end > start && start >= copied {
-                masked += &line[copied..start];
-                let host = &words[start..end];
+                anonymized += &line[copied..start];
+                let host = &lowercase_line[start..end];
                 let known = self.replacements.get(host).cloned();
-                masked += &known.unwrap_or_else(|| self.fake_host(host));
+                anonymized += &known.unwrap_or_else(|| self.fake_host(host));
             }
             // An address that overlaps the last one disappears with it.
             if end > start {
                 copied = copied.max(end);
             }
         }
-        masked + &line[copied..]
+        anonymized + &line[copied..]
     }
 
     /// Returns the end of the longest known name or address that begins a word at `start`, or `start` if there is none.
-    fn known_word_end(&self, words: &str, start: usize) -> usize {
+    fn known_word_end(&self, lowercase_line: &str, start: usize) -> usize {
         let is_boundary = |at: usize| {
-            let bytes = words.as_bytes();
+            let bytes = lowercase_line.as_bytes();
             let is_in_word = |byte: Option<&u8>| byte.is_some_and(u8::is_ascii_alphanumeric);
-            words.is_char_boundary(at)
+            lowercase_line.is_char_boundary(at)
                 && !(is_in_word(bytes[..at].last()) && is_in_word(bytes.get(at)))
         };
         if !is_boundary(start) {
             return start;
         }
-        let mut ends = (start + 1..=words.len().min(start + self.max_len)).rev();
-        let is_known =
-            |end: &usize| is_boundary(*end) && self.replacements.contains_key(&words[start..*end]);
+        let mut ends = (start + 1..=lowercase_line.len().min(start + self.max_len)).rev();
+        let is_known = |end: &usize| {
+            is_boundary(*end) && self.replacements.contains_key(&lowercase_line[start..*end])
+        };
         ends.find(is_known).unwrap_or(start)
     }
 }
@@ -196,9 +197,10 @@ mod tests {
             files: vec![("prod-10.example.com.log".to_owned(), true)],
             ..Incident::default()
         };
-        assert_eq!(mask(&incident).files[0].0, "log-1");
-        let mask = Anonymizer::new(&incident);
-        let check = |line: &str, masked: &str| assert_eq!(mask.anonymize_line(line), masked);
+        assert_eq!(anonymize(&incident).files[0].0, "log-1");
+        let anonymizer = Anonymizer::new(&incident);
+        let check =
+            |line: &str, anonymized: &str| assert_eq!(anonymizer.anonymize_line(line), anonymized);
         check("prod-10 and prod, product", "infra2 and infra1, product");
         check(
             "dial tcp 10.1.2.3:2380: refused",

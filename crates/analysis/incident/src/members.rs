@@ -66,7 +66,7 @@ pub fn collect_logs(reader: &Reader, streams: &[LogStream]) -> Vec<MemberLog> {
     }
     // Other programs use the same log formats.
     let is_etcd = |record: &Record| {
-        record.event.is_recognized() && !matches!(record.event, LogEvent::Fails(_))
+        record.event.is_recognized() && !matches!(record.event, LogEvent::FatalError(_))
     };
     parts.retain(|part| part.member_id != 0 || part.is_etcd || part.records.iter().any(is_etcd));
     let mut names = MemberDirectory::default();
@@ -213,7 +213,7 @@ impl MemberLog {
         // A file without timestamps can't be placed among the others, and would look like an earlier process.
         if self.records.last().is_some_and(|line| line.at != 0) {
             self.records
-                .retain(|line| line.at != 0 || matches!(line.event, LogEvent::Fails(_)));
+                .retain(|line| line.at != 0 || matches!(line.event, LogEvent::FatalError(_)));
         }
     }
 }
@@ -235,10 +235,10 @@ impl MemberDirectory {
             self.known_ids
                 .extend(record.event.member_ids_mut().map(|id| *id));
             match record.event {
-                LogEvent::Named { id, name } => {
+                LogEvent::NamePublished { id, name } => {
                     self.names.insert(id, metadata.texts.get(name).to_owned());
                 }
-                LogEvent::Lives { id, urls, .. } => {
+                LogEvent::PeerUrls { id, urls, .. } => {
                     let urls = metadata.texts.get(urls).split(['[', ']', '"', ',', ' ']);
                     let urls = urls.filter(|url| !url.is_empty()).map(str::to_owned);
                     self.urls_by_id.insert(id, urls.collect());
@@ -296,27 +296,32 @@ impl MemberDirectory {
             }
         }
         let is_own = |label: &&str| owners.get(label).is_none_or(|owners| owners.len() == 1);
-        let (mut ids, mut weak): (Vec<u64>, BTreeMap<u64, &str>) = Default::default();
-        for (part, invented) in parts.iter().zip(1..) {
+        let (mut ids, mut fallback_names): (Vec<u64>, BTreeMap<u64, &str>) = Default::default();
+        for (part, placeholder_id) in parts.iter().zip(1..) {
             let label = name_candidates(files, part).into_iter().find(is_own);
             let name = part.configured_name(metadata);
             let mut names = self.names.iter().map(|(id, name)| (*id, &name[..]));
             let named = names.find(|(_, known)| Some(*known) == name.or(label));
-            let labelled = weak.iter().find(|(_, known)| Some(**known) == label);
+            let labelled = fallback_names
+                .iter()
+                .find(|(_, known)| Some(**known) == label);
             let owner = label.and_then(|label| owners.get(label)?.first());
             let labelled = owner.or(labelled.map(|(id, _)| id)).copied();
             let id = match part.member_id {
-                0 => named.map(|(id, _)| id).or(labelled).unwrap_or(invented),
+                0 => named
+                    .map(|(id, _)| id)
+                    .or(labelled)
+                    .unwrap_or(placeholder_id),
                 id => id,
             };
             if let Some(name) = name {
                 self.names.entry(id).or_insert(name.to_owned());
             }
-            let new_label = label.filter(|_| !weak.contains_key(&id));
-            weak.extend(new_label.map(|label| (id, label)));
+            let new_label = label.filter(|_| !fallback_names.contains_key(&id));
+            fallback_names.extend(new_label.map(|label| (id, label)));
             ids.push(id);
         }
-        for (id, label) in weak {
+        for (id, label) in fallback_names {
             self.names.entry(id).or_insert(label.to_owned());
         }
         self.known_ids.extend(&ids);

@@ -20,9 +20,11 @@ pub struct Observations {
     /// The groups of warnings, errors and fatal lines, most important first.
     pub warnings: Vec<WarningGroup>,
     /// The number of lines in the groups that were omitted from `warnings` to save space.
-    pub omitted: u32,
+    #[serde(rename = "omitted")]
+    pub omitted_line_count: u32,
     /// The first line with an unknown format or level, and the number of such lines.
-    pub unread: Option<(LineRef, u32)>,
+    #[serde(rename = "unread")]
+    pub unparsed_lines: Option<(LineRef, u32)>,
     /// A line that contradicts an outage which other lines suggest.
     pub contradiction: Option<LineRef>,
     /// Whether any timestamp has no time zone, and was taken as UTC.
@@ -40,11 +42,11 @@ impl Observations {
         contradiction: Option<LineRef>,
     ) -> Observations {
         let unread = streams.iter().filter_map(|stream| {
-            let (file, (number, count)) = (stream.file, stream.unread?);
+            let (file, (number, count)) = (stream.file, stream.unparsed_lines?);
             Some((LineRef { file, number }, count))
         });
         let is_serving = |process: &ProcessLog<'_>| {
-            let commits = process.find(|event| event == LogEvent::Commits);
+            let commits = process.find(|event| event == LogEvent::EntryApplied);
             process.ready_at().is_some() || !process.has_start && commits.is_some()
         };
         let mut logged = evidence
@@ -53,8 +55,9 @@ impl Observations {
         let mut records = streams.iter().flat_map(|stream| &stream.records);
         let mut observations = Observations {
             warnings: group_warnings(streams, evidence.logs),
-            omitted: 0,
-            unread: unread.reduce(|(first, sum), (line, count)| (first.min(line), sum + count)),
+            omitted_line_count: 0,
+            unparsed_lines: unread
+                .reduce(|(first, sum), (line, count)| (first.min(line), sum + count)),
             contradiction,
             has_local_times: streams.iter().any(|stream| stream.has_local_times),
             has_temporary_etcd: records.any(|record| record.data_dir == Some(DataDir::Temporary)),
@@ -74,22 +77,23 @@ impl Observations {
     pub fn cited_lines(&self) -> impl Iterator<Item = LineRef> {
         let warnings = self.warnings.iter().map(|group| group.line);
         warnings
-            .chain(self.unread.map(|(line, _)| line))
+            .chain(self.unparsed_lines.map(|(line, _)| line))
             .chain(self.contradiction)
     }
 
     /// Keeps the first `max` groups of warnings, and counts the lines of the others as omitted.
     pub fn truncate(&mut self, max: usize) {
         let omitted = self.warnings.split_off(max.min(self.warnings.len()));
-        self.omitted = omitted
-            .iter()
-            .fold(self.omitted, |sum, group| sum.saturating_add(group.count));
+        self.omitted_line_count = omitted.iter().fold(self.omitted_line_count, |sum, group| {
+            sum.saturating_add(group.count)
+        });
     }
 
     /// Returns whether every line was read, and every warning is harmless.
     pub fn is_clean(&self) -> bool {
-        let is_complete =
-            self.unread.is_none() && self.omitted == 0 && self.contradiction.is_none();
+        let is_complete = self.unparsed_lines.is_none()
+            && self.omitted_line_count == 0
+            && self.contradiction.is_none();
         is_complete && self.warnings.iter().all(|group| group.is_harmless)
     }
 }
@@ -108,7 +112,7 @@ impl Incident {
             groups.map(|group| (group.line, group.count)).collect();
         lines.shared_sort();
         if let Some((_, last)) = lines.last_mut() {
-            *last = last.saturating_add(observations.omitted);
+            *last = last.saturating_add(observations.omitted_line_count);
         }
         lines
     }

@@ -40,12 +40,15 @@ impl Incident {
         // Logs with only warnings show no elections, and a single member may have been paused and missed some.
         let logs = self.members.iter().filter(|member| member.has_log).count();
         let is_logged = |finding: &Finding| {
-            let change = finding.change.filter(|change| !change.graceful)?;
-            Some(self.members[change.before].has_log && !finding.is_unexplained_leader_loss())
+            let change = finding.leader_change.filter(|change| !change.graceful)?;
+            Some(self.members[change.old_leader].has_log && !finding.is_unexplained_leader_loss())
         };
         let are_logged = self.findings.iter().filter_map(is_logged).min();
-        outages.is_unbounded |= 2 * logs < self.voters.max(3) && are_logged != Some(true);
-        outages.is_unbounded |= self.leaderships.iter().all(|reign| reign.term == 0);
+        outages.is_unbounded |= 2 * logs < self.max_voters.max(3) && are_logged != Some(true);
+        outages.is_unbounded |= self
+            .leaderships
+            .iter()
+            .all(|leadership| leadership.term == 0);
         for times in [&mut outages.certain, &mut outages.possible] {
             times.shared_sort();
             times.dedup_by(|next, last| {
@@ -59,8 +62,11 @@ impl Incident {
 
     /// Returns the index of the member that was most recently elected leader as of `at`.
     pub fn leader_at(&self, at: Timestamp) -> Option<usize> {
-        let reign = self.leaderships.iter().rfind(|reign| reign.from <= at)?;
-        Some(reign.leader)
+        let leadership = self
+            .leaderships
+            .iter()
+            .rfind(|leadership| leadership.from <= at)?;
+        Some(leadership.leader)
     }
 
     fn add_outage_from(&self, finding: &Finding, outages: &mut Outages) {
@@ -71,28 +77,28 @@ impl Incident {
         let leads = leader.is_some_and(|leader| finding.members.contains(&leader));
         let (mut until, mut earliest) = (finding.until, finding.until_earliest);
         // The time from which the outage is certain, or `None` if it is only possible.
-        let certain = match (&finding.kind, finding.change) {
+        let certain = match (&finding.kind, finding.leader_change) {
             (_, Some(change)) if change.graceful => return,
             (_, Some(change)) => {
-                (until, earliest) = (change.next.map(|_| change.at), None);
+                (until, earliest) = (change.new_leader.map(|_| change.at), None);
                 // A saved incident may use 0 for an unknown gap.
                 outages.is_unbounded |= change.leaderless_us == 0;
                 (change.leaderless_us > 0).then(|| change.at - change.leaderless_us)
             }
             (QuorumLost | NoSpace, _) => Some(finding.from_latest),
             (Paused, _) if leads => Some(finding.from_latest),
-            (Corrupt | LeaderLost | SlowRequests { longest: 0, .. }, _) => None,
-            (Unreachable { .. }, _) if leads || 2 * count >= self.voters.max(3) => None,
+            (Corrupt | LeaderLost | SlowRequests { longest_us: 0, .. }, _) => None,
+            (Unreachable { .. }, _) if leads || 2 * count >= self.max_voters.max(3) => None,
             _ => return,
         };
         // Members notice a lost leader or follower after one or two election timeouts. Requests time out even later.
-        let unnoticed = match &finding.kind {
+        let detection_delay_us = match &finding.kind {
             LeaderLost if count == 1 => 2 * election,
             SlowRequests { .. } => 5 * SECOND + 2 * election,
             Partitioned { .. } | Paused | Unreachable { .. } => election,
             kind => election * i64::from(kind.is_slow_member()),
         };
-        let (from, to) = (finding.from - unnoticed, until.unwrap_or(end));
+        let (from, to) = (finding.from - detection_delay_us, until.unwrap_or(end));
         outages.possible.push((from.max(start).min(to), to));
         // The outage may have begun long before the logs start, or ended long after they end.
         outages.is_unbounded |= from <= start || until.is_none() || earliest.is_some() && to >= end;

@@ -44,7 +44,7 @@ impl Incident {
     pub fn to_link(&self) -> Option<String> {
         // To save space, a link has only the first 100 vote messages and no pre-votes. A file has all of them.
         let mut short = self.clone();
-        short.votes.retain(|vote| !vote.pre);
+        short.votes.retain(|vote| !vote.is_pre_vote);
         short.votes.truncate(100);
         loop {
             let text = serde_json::to_vec(&short).ok()?;
@@ -114,24 +114,39 @@ impl Incident {
         for finding in &self.findings {
             members.extend(&finding.members);
             members.extend(finding.kind.other_members());
-            members.extend(finding.change.iter().map(|change| change.before));
-            members.extend(finding.change.iter().filter_map(|change| change.next));
+            members.extend(finding.leader_change.iter().map(|change| change.old_leader));
+            members.extend(
+                finding
+                    .leader_change
+                    .iter()
+                    .filter_map(|change| change.new_leader),
+            );
             times.extend([finding.from, finding.from_latest]);
             times.extend(finding.until.into_iter().chain(finding.until_earliest));
-            times.extend(finding.change.iter().flat_map(|c| [c.at, c.leaderless_us]));
+            times.extend(
+                finding
+                    .leader_change
+                    .iter()
+                    .flat_map(|c| [c.at, c.leaderless_us]),
+            );
         }
-        for reign in &self.leaderships {
-            members.push(reign.leader);
-            times.push(reign.from);
+        for leadership in &self.leaderships {
+            members.push(leadership.leader);
+            times.push(leadership.from);
         }
         for vote in &self.votes {
             members.extend([vote.from, vote.to]);
             times.push(vote.sent);
             times.extend(vote.arrived);
         }
-        times.extend(self.lanes.iter().flatten().map(|state| state.from));
+        times.extend(
+            self.state_timelines
+                .iter()
+                .flatten()
+                .map(|state| state.from),
+        );
         times.extend(self.observations.times());
-        self.lanes.len() == self.members.len()
+        self.state_timelines.len() == self.members.len()
             && self.span.0 <= self.span.1
             && members.iter().all(|member| *member < self.members.len())
             && times.iter().all(|at| VALID_TIMES.contains(at))

@@ -22,19 +22,19 @@ impl<'a> ProcessLog<'a> {
         &self.records[self.records.len() - 1]
     }
 
-    pub fn find(&self, wanted: impl Fn(LogEvent) -> bool) -> Option<&'a Record> {
-        self.records.iter().find(|record| wanted(record.event))
+    pub fn find(&self, predicate: impl Fn(LogEvent) -> bool) -> Option<&'a Record> {
+        self.records.iter().find(|record| predicate(record.event))
     }
 
     /// Returns whether the process started with an empty data directory.
     pub fn is_first_boot(&self) -> bool {
-        let empty_log = LogEvent::Restarts { index: 0 };
+        let empty_log = LogEvent::RaftStarted { index: 0 };
         self.find(|event| event == empty_log).is_some()
     }
 
     /// Returns the time at which the process became ready to serve clients, if it did.
     pub fn ready_at(&self) -> Option<Timestamp> {
-        self.find(|event| matches!(event, LogEvent::Ready | LogEvent::Named { .. }))
+        self.find(|event| matches!(event, LogEvent::Ready | LogEvent::NamePublished { .. }))
             .map(|ready| ready.at)
     }
 
@@ -51,7 +51,7 @@ impl<'a> ProcessLog<'a> {
     }
 
     /// Returns the line with which the process forces a new cluster, if any.
-    pub fn forced_line(&self) -> Option<&'a Record> {
+    pub fn force_new_cluster_line(&self) -> Option<&'a Record> {
         self.find(|event| event == LogEvent::ForcesNewCluster)
     }
 }
@@ -59,15 +59,18 @@ impl<'a> ProcessLog<'a> {
 /// Removes the lines of the temporary etcd that k3s and RKE2 run on a copy of the data at every restart, because its
 /// election and member removals don't affect the cluster. Its failure does: the real etcd doesn't start then.
 pub fn remove_temporary(records: &mut Vec<Record>) {
-    use LogEvent::{Exits, Fails, Rebooted};
+    use LogEvent::{FatalError, ProcessExited, Rebooted};
     let mut kept: Vec<Record> = Vec::new();
     for process in split_processes(records) {
         // Only the data directory distinguishes it from a real `--force-new-cluster`.
         let data = process.records.iter().map(|line| line.data_dir).max();
         let is_real = data
             .flatten()
-            .map_or(process.forced_line().is_none(), |it| it == DataDir::Real);
-        let is_failure = |line: &Record| matches!(line.event, Fails(_) | Exits(_) | Rebooted(_));
+            .map_or(process.force_new_cluster_line().is_none(), |it| {
+                it == DataDir::Real
+            });
+        let is_failure =
+            |line: &Record| matches!(line.event, FatalError(_) | ProcessExited(_) | Rebooted(_));
         kept.extend(
             process
                 .records
@@ -85,21 +88,24 @@ pub fn split_processes(records: &[Record]) -> Vec<ProcessLog<'_>> {
     let mut failed_at: Option<Timestamp> = None;
     for (index, record) in records.iter().enumerate() {
         let phase = match record.event {
-            LogEvent::Begins(phase) => Some(phase),
-            LogEvent::Configured { .. } => Some(StartupPhase::Server),
+            LogEvent::Startup(phase) => Some(phase),
+            LogEvent::Configured { .. } => Some(StartupPhase::ConfigLoaded),
             // etcd 3.4 logs it twice after its configuration.
-            LogEvent::ForcesNewCluster if reached == Some(StartupPhase::Server) => None,
-            LogEvent::Restarts { .. } | LogEvent::ForcesNewCluster => {
+            LogEvent::ForcesNewCluster if reached == Some(StartupPhase::ConfigLoaded) => None,
+            LogEvent::RaftStarted { .. } | LogEvent::ForcesNewCluster => {
                 Some(StartupPhase::MemberLoaded)
             }
             _ => None,
         };
         // A process passes each startup phase once. If it started before the log begins, it has passed them all.
         let continues = |phase: StartupPhase| match reached {
-            Some(last) => phase > last && !(is_up && phase < StartupPhase::Raft),
-            None => (phase >= StartupPhase::Raft && is_up) || !(is_up || starts.is_empty()),
+            Some(last) => phase > last && !(is_up && phase < StartupPhase::RaftStarted),
+            None => (phase >= StartupPhase::RaftStarted && is_up) || !(is_up || starts.is_empty()),
         };
-        let is_end = matches!(record.event, LogEvent::Exits(_) | LogEvent::Rebooted(_));
+        let is_end = matches!(
+            record.event,
+            LogEvent::ProcessExited(_) | LogEvent::Rebooted(_)
+        );
         // No process outlives its fatal error for long.
         has_exited |= failed_at.is_some_and(|at| record.at - at > 10 * SECOND)
             && record.level != Level::Unknown;
@@ -121,7 +127,7 @@ pub fn split_processes(records: &[Record]) -> Vec<ProcessLog<'_>> {
         (reached, has_exited) = (phase.or(reached), is_end);
         is_up |= matches!(
             record.event,
-            LogEvent::Ready | LogEvent::Becomes(..) | LogEvent::Campaigns { .. }
+            LogEvent::Ready | LogEvent::RoleChanged(..) | LogEvent::ElectionStarted { .. }
         );
     }
     let ends = starts.iter().copied().chain([records.len()]);
@@ -138,18 +144,20 @@ pub fn split_processes(records: &[Record]) -> Vec<ProcessLog<'_>> {
 /// Returns whether the first lines of a log, `before`, belong to the same startup as `line`, which reports `phase`.
 /// An excerpt may begin in the middle of a startup.
 fn is_same_startup(before: &[Record], line: &Record, phase: Option<StartupPhase>) -> bool {
-    use LogEvent::{Configured, ForcesNewCluster, Harmless, Lives, Runs, Unrecognized, Voters};
+    use LogEvent::{
+        Configured, ForcesNewCluster, Harmless, PeerUrls, Routine, Unrecognized, Voters,
+    };
     let is_soon = before
         .first()
         .is_none_or(|first| line.at - first.at < 5 * SECOND);
     // A new process would have logged an earlier phase first, so the wait may be long, as for a large database.
     let is_late_phase = match line.event {
-        Configured { is_text, .. } => is_text,
+        Configured { is_text_format, .. } => is_text_format,
         ForcesNewCluster => false,
-        _ => phase > Some(StartupPhase::Server),
+        _ => phase > Some(StartupPhase::ConfigLoaded),
     };
     before.iter().all(|earlier| match earlier.event {
-        Runs | Harmless | Unrecognized | Lives { .. } => is_soon || is_late_phase,
+        Routine | Harmless | Unrecognized | PeerUrls { .. } => is_soon || is_late_phase,
         Voters(_) => is_soon || phase > Some(StartupPhase::MemberLoaded),
         _ => false,
     })

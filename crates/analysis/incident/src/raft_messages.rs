@@ -35,7 +35,7 @@ pub fn parse_message(text: &str, texts: &mut TextInterner) -> Option<(u64, Optio
     let next = rest.split_once(' ');
     let (author, event) = match subject {
         "raft.node:" => (next?.0, parse_leader_change(next?.1)),
-        "newRaft" => (next?.0, Some(LogEvent::Begins(StartupPhase::Raft))),
+        "newRaft" => (next?.0, Some(LogEvent::Startup(StartupPhase::RaftStarted))),
         _ if parse_member_id(subject).is_some() => (subject, parse_event(rest, texts)),
         _ => return None,
     };
@@ -44,14 +44,14 @@ pub fn parse_message(text: &str, texts: &mut TextInterner) -> Option<(u64, Optio
 
 /// Parses the rest of a `raft.node:` message, which reports an elected, changed or lost leader.
 fn parse_leader_change(text: &str) -> Option<LogEvent> {
-    let (leader, before) = match text.split(' ').next()? {
+    let (leader, previous_leader) = match text.split(' ').next()? {
         "elected" => (id_after(text, "leader ")?, 0),
         "changed" => (id_after(text, " to ")?, id_after(text, "from ")?),
         _ => (0, id_after(text, "lost leader ")?),
     };
-    Some(LogEvent::Follows {
+    Some(LogEvent::LeaderChanged {
         leader,
-        before,
+        previous_leader,
         term: number_after(text, "at term ")?,
     })
 }
@@ -68,14 +68,21 @@ fn parse_event(rest: &str, texts: &mut TextInterner) -> Option<LogEvent> {
                 "leader" => LoggedRole::Leader,
                 _ => return None,
             };
-            LogEvent::Becomes(role, term()?)
+            LogEvent::RoleChanged(role, term()?)
         }
         ("received", _) if starts("received MsgVoteResp") || starts("received MsgPreVoteResp") => {
             let (peer, term) = (id_after(rest, "from ")?, term()?);
-            let pre = starts("received MsgPre");
-            LogEvent::Hears(Ballot { peer, term, pre }, !rest.contains(" rejection "))
+            let is_pre_vote = starts("received MsgPre");
+            LogEvent::VoteResponseReceived(
+                Ballot {
+                    peer,
+                    term,
+                    is_pre_vote,
+                },
+                !rest.contains(" rejection "),
+            )
         }
-        _ if starts("is starting a new election") => LogEvent::Campaigns { term: term()? },
+        _ if starts("is starting a new election") => LogEvent::ElectionStarted { term: term()? },
         _ if starts("switched to configuration ") => LogEvent::Voters(texts.intern(rest)),
         _ if starts("stepped down to follower since quorum is not active") => LogEvent::StepsDown,
         _ if rest.contains("tick missed to fire") => LogEvent::Slow(SlowOp::Tick, 0),
@@ -98,33 +105,37 @@ fn parse_transfer_or_term(state: &str, action: &str) -> Option<LogEvent> {
     let own_term = before.find_map(|before| number_after(state, before));
     Some(if action.starts_with("starts to transfer leadership to ") {
         let (peer, term) = (id_after(action, "leadership to ")?, own_term?);
-        LogEvent::HandsOver { peer, term }
+        LogEvent::TransferStarted { peer, term }
     } else if action.starts_with("received MsgTimeoutNow from ") {
         let (peer, term) = (id_after(action, "from ")?, own_term?);
-        LogEvent::TakesOver { peer, term }
+        LogEvent::TimeoutNowReceived { peer, term }
     } else {
         let peer = id_after(action, "with higher term from ")?;
         let term = number_after(action, "[term: ")?;
-        LogEvent::IsBehind { peer, term }
+        LogEvent::HigherTermSeen { peer, term }
     })
 }
 
 /// Parses a vote request or response: `sent MsgVote request to Y at term 3`, `cast MsgPreVote for Y […] at term 2`.
 fn parse_vote(action: &str) -> Option<LogEvent> {
-    let pre = action.contains("MsgPreVote ");
+    let is_pre_vote = action.contains("MsgPreVote ");
     let term = number_after(action, "at term ")?;
-    let (answer, before) = match action.split(' ').next()? {
+    let (reply, before) = match action.split(' ').next()? {
         "sent" => (None, "request to "),
         "cast" => (Some(VoteReply::Granted), " for "),
-        "rejected" => (Some(VoteReply::Refused), " from "),
+        "rejected" => (Some(VoteReply::Rejected), " from "),
         "ignored" => (Some(VoteReply::Ignored), " from "),
         _ => return None,
     };
     let peer = id_after(action, before)?;
-    let ballot = Ballot { peer, term, pre };
-    Some(match answer {
-        None => LogEvent::Asks(ballot),
-        Some(answer) => LogEvent::Answers(ballot, answer),
+    let ballot = Ballot {
+        peer,
+        term,
+        is_pre_vote,
+    };
+    Some(match reply {
+        None => LogEvent::VoteRequestSent(ballot),
+        Some(reply) => LogEvent::VoteRequestHandled(ballot, reply),
     })
 }
 

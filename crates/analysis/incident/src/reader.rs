@@ -49,7 +49,7 @@ pub struct LogStream {
     /// Whether any line is recognizably etcd's, rather than from another program with a similar log format.
     pub is_etcd: bool,
     /// The number of the first line with an unknown format or level, and the count of such lines.
-    pub unread: Option<(u32, u32)>,
+    pub unparsed_lines: Option<(u32, u32)>,
     /// Whether any line's time is in an unknown zone.
     pub has_local_times: bool,
     /// Whether `zone_offset_us` comes from a timestamp with a time zone.
@@ -167,7 +167,7 @@ impl Reader {
         let mut lines = std::mem::take(&mut self.splitter);
         let read = lines.feed(bytes, &mut |line| self.handle_line(line));
         self.splitter = lines;
-        let read = read.map_err(|_| self.damaged_error())? as u64;
+        let read = read.map_err(|_| self.corrupt_file_error())? as u64;
         if let Some(total) = self.bytes_read.last_mut() {
             *total += read;
             if *total > MAX_TOTAL_BYTES {
@@ -198,7 +198,7 @@ impl Reader {
                 self.parse_messages(index, &line);
             }
         }
-        ended.map_err(|_| self.damaged_error())
+        ended.map_err(|_| self.corrupt_file_error())
     }
 
     /// Returns the average number of Raft log entries appended per second, if the logs show it.
@@ -208,7 +208,7 @@ impl Reader {
         (seconds >= 5).then(|| (after - before) / seconds.unsigned_abs())
     }
 
-    fn damaged_error(&self) -> ReadError {
+    fn corrupt_file_error(&self) -> ReadError {
         let file = self.files.last();
         ReadError::Corrupt(file.map_or_else(String::new, |file| file.name.clone()))
     }
@@ -370,17 +370,17 @@ impl Reader {
         let has_time = message.stamp.or(outer).is_some();
         let warning = warning_tag::tag(text, message, event, has_time, position);
         let (has_level, is_truncated) = (message.level != Level::Unknown, is_truncated_json(text));
-        if is_truncated || !has_level && event == LogEvent::Runs && warning.is_none() {
-            stream.unread.get_or_insert((line.line_number, 0)).1 += 1;
+        if is_truncated || !has_level && event == LogEvent::Routine && warning.is_none() {
+            stream.unparsed_lines.get_or_insert((line.line_number, 0)).1 += 1;
         }
         let may_be_etcd = match message.origin {
             Origin::Unknown => message.level == Level::Info,
             origin => origin == Origin::Etcd,
         };
         match (event, author, may_be_etcd) {
-            (LogEvent::Runs, 0, false) if warning.is_none() => return,
-            (LogEvent::Runs, 0, false) => event = LogEvent::OtherProgram,
-            (LogEvent::Fails(_), ..) if !has_level => stream.is_etcd = true,
+            (LogEvent::Routine, 0, false) if warning.is_none() => return,
+            (LogEvent::Routine, 0, false) => event = LogEvent::OtherProgram,
+            (LogEvent::FatalError(_), ..) if !has_level => stream.is_etcd = true,
             _ => stream.is_etcd |= !stream.is_etcd && message.is_from_etcd(),
         }
         let at = stream.advance_time(message.stamp, outer);
@@ -390,14 +390,16 @@ impl Reader {
                 .entry(tag.message_hash)
                 .or_insert_with(first);
         }
-        if matches!(event, LogEvent::Asks(_) | LogEvent::Answers(..))
-            && let Some(entries) = raft_messages::number_after(&message.text, "index: ")
+        if matches!(
+            event,
+            LogEvent::VoteRequestSent(_) | LogEvent::VoteRequestHandled(..)
+        ) && let Some(entries) = raft_messages::number_after(&message.text, "index: ")
         {
             self.metadata.record_raft_log_length(at, entries);
         }
         // Thin out uninteresting lines, but always keep the latest one, which may be the last line of a process.
         if let [.., before, last] = &stream.records[..]
-            && (event, last.event) == (LogEvent::Runs, LogEvent::Runs)
+            && (event, last.event) == (LogEvent::Routine, LogEvent::Routine)
             && (last.warning, last.data_dir) == (None, None)
             && (at - before.at).abs() < UNINTERESTING_LINE_INTERVAL_US
         {

@@ -17,22 +17,26 @@ pub fn json_report(incident: &Incident) -> Value {
         }
         value
     });
-    let leaders = incident.leaderships.iter().map(|reign| {
-        json!({ "term": reign.term, "leader": name(reign.leader), "from": rfc_3339(reign.from), "elected": reign.elected })
+    let leaders = incident.leaderships.iter().map(|leadership| {
+        json!({ "term": leadership.term, "leader": name(leadership.leader), "from": rfc_3339(leadership.from), "elected": leadership.is_election_logged })
     });
     let files = incident.files.iter();
     let files = files.map(|(name, used)| json!({ "name": name, "of_etcd": used }));
-    let lanes = incident.lanes.iter().enumerate().map(|(member, lane)| {
-        let states = lane.iter().map(|state| {
-            json!({
-                "from": rfc_3339(state.from),
-                "term": state.term,
-                "stands": state_name(state.state),
-                "concluded": state.is_inferred,
-            })
+    let lanes = incident
+        .state_timelines
+        .iter()
+        .enumerate()
+        .map(|(member, lane)| {
+            let states = lane.iter().map(|state| {
+                json!({
+                    "from": rfc_3339(state.from),
+                    "term": state.term,
+                    "stands": state_name(state.state),
+                    "concluded": state.is_inferred,
+                })
+            });
+            json!({ "member": name(member), "stretches": states.collect::<Vec<_>>() })
         });
-        json!({ "member": name(member), "stretches": states.collect::<Vec<_>>() })
-    });
     let (outages, summary) = (incident.outages(), sentences::summarize(incident));
     let times = |spans: &[(Timestamp, Timestamp)]| -> Vec<Value> {
         let to_json = |(from, to): &(Timestamp, Timestamp)| json!({ "from": rfc_3339(*from), "to": rfc_3339(*to) });
@@ -61,8 +65,8 @@ pub fn json_report(incident: &Incident) -> Value {
     });
     json!({
         "warnings": warnings.collect::<Vec<_>>(),
-        "omitted_warnings": observations.omitted,
-        "unread_lines": observations.unread.map_or(0, |(_, count)| count),
+        "omitted_warnings": observations.omitted_line_count,
+        "unread_lines": observations.unparsed_lines.map_or(0, |(_, count)| count),
         "no_problems": !summary.no_problems.is_empty(),
         "seen": summary.coverage,
         "writes": {
@@ -76,7 +80,7 @@ pub fn json_report(incident: &Incident) -> Value {
         "from": rfc_3339(incident.span.0),
         "to": rfc_3339(incident.span.1),
         "members": incident.members,
-        "voters": Some(incident.voters).filter(|known| *known > 0).unwrap_or(incident.members.len()),
+        "voters": Some(incident.max_voters).filter(|known| *known > 0).unwrap_or(incident.members.len()),
         "election_timeout_ms": incident.election_timeout.0 / 1_000,
         "findings": findings.collect::<Vec<_>>(),
         "leaders": leaders.collect::<Vec<_>>(),
@@ -94,8 +98,8 @@ fn member_name(incident: &Incident, member: usize) -> Option<&str> {
     Some(&incident.members.get(member)?.name)
 }
 
-fn state_name(standing: MemberState) -> &'static str {
-    match standing {
+fn state_name(state: MemberState) -> &'static str {
+    match state {
         MemberState::Unknown => "unknown",
         MemberState::Follower => "follower",
         MemberState::Candidate => "candidate",
@@ -133,15 +137,18 @@ fn finding_json(incident: &Incident, finding: &Finding) -> Value {
     if let Some(earliest) = finding.until_earliest {
         value["until_earliest"] = rfc_3339(earliest).into();
     }
-    if let Some(change) = finding.change {
+    if let Some(change) = finding.leader_change {
         value["lead"] = json!({
-            "before": name(change.before),
-            "next": change.next.map(name),
+            "before": name(change.old_leader),
+            "next": change.new_leader.map(name),
             "without_leader_ms": (change.leaderless_us != LeaderChange::UNKNOWN_GAP).then_some(change.leaderless_us / 1_000),
             "in_order": change.graceful,
         });
     }
-    if let Some(caught_up) = finding.caught_up.filter(|caught_up| caught_up.entries > 0) {
+    if let Some(caught_up) = finding
+        .snapshot_catch_up
+        .filter(|caught_up| caught_up.entries > 0)
+    {
         value["missed_entries"] = caught_up.entries.into();
     }
     match &finding.kind {
@@ -151,13 +158,13 @@ fn finding_json(incident: &Incident, finding: &Finding) -> Value {
             value["force_new_cluster"] = true.into()
         }
         FindingKind::LeadershipTransfer { to } => value["to"] = name(*to).into(),
-        FindingKind::SlowDisk { longest, .. }
-        | FindingKind::Starved { longest }
-        | FindingKind::SlowRequests { longest, .. } => {
-            value["longest_ms"] = (longest / 1_000).into();
+        FindingKind::SlowDisk { longest_us, .. }
+        | FindingKind::CpuStarved { longest_us }
+        | FindingKind::SlowRequests { longest_us, .. } => {
+            value["longest_ms"] = (longest_us / 1_000).into();
         }
         FindingKind::ClockSkew { by } => value["ahead_ms"] = (by / 1_000).into(),
-        FindingKind::Certificate { address, error } => {
+        FindingKind::TlsRejected { address, error } => {
             value["address"] = address.clone().into();
             value["error"] = error.clone().into();
         }

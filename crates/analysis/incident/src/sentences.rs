@@ -78,10 +78,10 @@ fn are_alike(a: &Finding, b: &Finding) -> bool {
     };
     can_recur
         && a.kind.name() == b.kind.name()
-        && (&a.members, a.caught_up) == (&b.members, b.caught_up)
+        && (&a.members, a.snapshot_catch_up) == (&b.members, b.snapshot_catch_up)
         && a.until.is_some() == b.until.is_some()
-        && a.change.is_none()
-        && b.change.is_none()
+        && a.leader_change.is_none()
+        && b.leader_change.is_none()
 }
 
 /// Returns notes on the input's limitations: missing logs, clock skew, files without etcd lines, and the time zone.
@@ -246,7 +246,7 @@ impl<'a> Describer<'a> {
             .lines
             .iter()
             .filter_map(|line| self.incident.quoted_line(*line));
-        (finding.kind == FindingKind::LeaderLost && finding.change.is_none())
+        (finding.kind == FindingKind::LeaderLost && finding.leader_change.is_none())
             && end - finding.from < self.incident.election_timeout.0 / 2
             && !quotes
                 .filter_map(summarize_line)
@@ -256,12 +256,12 @@ impl<'a> Describer<'a> {
     /// Returns whether `finding` is a leader change whose start only the old leader logged. No follower is then known to
     /// have lost contact with it.
     fn is_logged_only_by_leader(&self, finding: &Finding) -> bool {
-        let (Some(change), [lost, _elected]) = (finding.change, &finding.lines[..]) else {
+        let (Some(change), [lost, _elected]) = (finding.leader_change, &finding.lines[..]) else {
             return false;
         };
         let line = self.incident.quoted_line(*lost).and_then(summarize_line);
-        let leader = self.incident.members.get(change.before);
-        change.next.is_some()
+        let leader = self.incident.members.get(change.old_leader);
+        change.new_leader.is_some()
             && line.zip(leader).is_some_and(|(line, leader)| {
                 let text = line.message.trim_start_matches("raft.node: ");
                 text.starts_with(&leader.id)
@@ -273,7 +273,7 @@ impl<'a> Describer<'a> {
             message_keys::heal_or_repeat_key(finding),
             self.leader_change_key(finding),
             self.restart_key(finding),
-            message_keys::quorum_or_catch_up_key(finding, self.incident.voters),
+            message_keys::quorum_or_catch_up_key(finding, self.incident.max_voters),
         ];
         let render = |key| self.render_template(key, finding);
         let then: Vec<String> = then.into_iter().flatten().map(render).collect();
@@ -308,17 +308,17 @@ impl<'a> Describer<'a> {
             // Describe all slow requests as a single finding.
             let slow = group.iter().filter_map(|finding| match finding.kind {
                 FindingKind::SlowRequests {
-                    longest,
+                    longest_us,
                     count: times,
-                } => Some((longest, times)),
+                } => Some((longest_us, times)),
                 _ => None,
             });
             let (longest, times): (Vec<i64>, Vec<u32>) = slow.unzip();
-            let longest = longest.into_iter().max().unwrap_or(0);
+            let longest_us = longest.into_iter().max().unwrap_or(0);
             let times = times.into_iter().sum();
             let mut merged = first.clone().with_until(until);
             merged.kind = FindingKind::SlowRequests {
-                longest,
+                longest_us,
                 count: times,
             };
             return self.describe(&merged);
@@ -326,18 +326,18 @@ impl<'a> Describer<'a> {
         let mut text = self.describe(first);
         // Give the worst latency of the whole group.
         let latency = |finding: &&Finding| match finding.kind {
-            FindingKind::SlowDisk { longest, .. } => longest,
+            FindingKind::SlowDisk { longest_us, .. } => longest_us,
             _ => 0,
         };
         if let Some(worst) = findings().max_by_key(latency).filter(|it| latency(it) > 0) {
             text = self.describe(worst);
         }
         // If a finding's end is uncertain, use the midpoint of its bounds.
-        let lasted = group.iter().map(|finding| {
+        let durations = group.iter().map(|finding| {
             let until = end(finding);
             finding.until_earliest.unwrap_or(until).midpoint(until) - finding.from
         });
-        let typical = lasted.sum::<i64>() / group.len() as i64;
+        let typical = durations.sum::<i64>() / group.len() as i64;
         let key = match typical {
             ..SECOND => key!("incident.again-at-once"),
             _ => key!("incident.again"),
@@ -368,20 +368,20 @@ impl<'a> Describer<'a> {
             ("others", self.format_names(&finding.kind.other_members())),
         ];
         args.extend(template_args(&finding.kind));
-        if let Some(change) = finding.change {
-            let is_meant = finding.members == [change.before]
+        if let Some(change) = finding.leader_change {
+            let is_meant = finding.members == [change.old_leader]
                 && !matches!(finding.kind, FindingKind::Partitioned { .. });
-            let before = self.member_name(change.before);
+            let before = self.member_name(change.old_leader);
             let leader = if is_meant { tr!("incident.it") } else { before };
             args.extend([
                 ("before", before.to_owned()),
                 ("leader", leader.to_owned()),
-                ("next", self.format_names(change.next.as_slice())),
+                ("next", self.format_names(change.new_leader.as_slice())),
                 ("without", format_duration(change.leaderless_us)),
                 ("then", self.format_time(change.at)),
             ]);
         }
-        if let Some(caught_up) = finding.caught_up {
+        if let Some(caught_up) = finding.snapshot_catch_up {
             args.push(("entries", caught_up.entries.to_string()));
             args.push(("sender", self.format_names(caught_up.from.as_slice())));
         }
@@ -403,9 +403,9 @@ impl<'a> Describer<'a> {
 
     /// Returns the translation key of the sentence about the leader change that `finding` caused, if any.
     fn leader_change_key(&self, finding: &Finding) -> Option<Key> {
-        let change = finding.change?;
+        let change = finding.leader_change?;
         let is_unknown = change.leaderless_us == LeaderChange::UNKNOWN_GAP;
-        Some(match (&finding.kind, change.next) {
+        Some(match (&finding.kind, change.new_leader) {
             (FindingKind::ClusterStarted, _) => key!("incident.elected-first"),
             (FindingKind::LeadershipTransfer { .. }, _) => return None,
             (_, Some(_)) if finding.is_unexplained_leader_loss() => key!("incident.led-how-long"),
@@ -415,7 +415,7 @@ impl<'a> Describer<'a> {
             _ if change.graceful => key!("incident.led-handed-over"),
             _ if is_unknown => key!("incident.led-unknown"),
             _ if finding.has_vague_start() => key!("incident.led-then"),
-            (_, next) if next == Some(change.before) => key!("incident.led-again"),
+            (_, next) if next == Some(change.old_leader) => key!("incident.led-again"),
             _ => key!("incident.led"),
         })
     }
@@ -463,17 +463,17 @@ fn template_args(kind: &FindingKind) -> Vec<(&'static str, String)> {
                 ("unit", unit),
             ]
         }
-        FindingKind::Certificate { address, error } => {
+        FindingKind::TlsRejected { address, error } => {
             vec![("address", address.clone()), ("why", error.clone())]
         }
         FindingKind::Unreachable { error, .. } => vec![("why", peer_error_text(*error).to_owned())],
         FindingKind::Stopped { signal } => vec![("signal", signal.clone())],
-        FindingKind::SlowRequests { longest, count } => {
-            let took = format_duration(*longest);
+        FindingKind::SlowRequests { longest_us, count } => {
+            let took = format_duration(*longest_us);
             vec![("took", took), ("n", count.to_string())]
         }
-        FindingKind::SlowDisk { longest: us, .. }
-        | FindingKind::Starved { longest: us }
+        FindingKind::SlowDisk { longest_us: us, .. }
+        | FindingKind::CpuStarved { longest_us: us }
         | FindingKind::Defragmented { duration: us }
         | FindingKind::ClockSkew { by: us } => {
             vec![("took", format_duration(us.saturating_abs()))]

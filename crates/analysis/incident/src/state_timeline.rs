@@ -68,7 +68,8 @@ pub struct Vote {
     pub to: usize,
     pub term: u64,
     /// Whether the message belongs to a pre-vote.
-    pub pre: bool,
+    #[serde(rename = "pre")]
+    pub is_pre_vote: bool,
     /// Whether the vote was granted, or `None` for a request.
     #[serde(rename = "answer")]
     pub granted: Option<bool>,
@@ -79,7 +80,10 @@ pub struct Vote {
 }
 
 /// Returns the timeline of each member's states, indexed by member.
-pub fn build_lanes(evidence: &IndexedLogs<'_>, found: &[Finding]) -> Vec<Vec<StateInterval>> {
+pub fn build_state_timelines(
+    evidence: &IndexedLogs<'_>,
+    found: &[Finding],
+) -> Vec<Vec<StateInterval>> {
     let states = |member| {
         if evidence.has_log(member) {
             logged_states(evidence, member)
@@ -121,25 +125,28 @@ fn logged_states(evidence: &IndexedLogs<'_>, member: usize) -> Vec<StateInterval
         let first = process.first().at;
         // The member may have been leader since before its log begins.
         let mut leaderships = evidence.leaderships.iter();
-        let leads = leaderships
-            .any(|led| !led.is_election_logged && led.leader == member && led.from <= first);
-        let standing = if leads && !process.has_start {
+        let leads = leaderships.any(|leadership| {
+            !leadership.is_election_logged
+                && leadership.leader == member
+                && leadership.from <= first
+        });
+        let state = if leads && !process.has_start {
             MemberState::Leader
         } else {
             MemberState::Follower
         };
-        push_state(&mut lane, first, 0, standing, false);
+        push_state(&mut lane, first, 0, state, false);
         for record in process.records {
             match record.event {
-                LogEvent::Becomes(role, term) => {
-                    let standing = match role {
+                LogEvent::RoleChanged(role, term) => {
+                    let state = match role {
                         LoggedRole::Follower => MemberState::Follower,
                         LoggedRole::PreCandidate | LoggedRole::Candidate => MemberState::Candidate,
                         LoggedRole::Leader => MemberState::Leader,
                     };
-                    push_state(&mut lane, record.at, term, standing, false);
+                    push_state(&mut lane, record.at, term, state, false);
                 }
-                LogEvent::Follows { leader, term, .. } if leader != id && leader != 0 => {
+                LogEvent::LeaderChanged { leader, term, .. } if leader != id && leader != 0 => {
                     push_state(&mut lane, record.at, term, MemberState::Follower, false);
                 }
                 _ => {}
@@ -156,12 +163,12 @@ fn logged_states(evidence: &IndexedLogs<'_>, member: usize) -> Vec<StateInterval
 fn inferred_states(evidence: &IndexedLogs<'_>, member: usize) -> Vec<StateInterval> {
     let mut lane = vec![StateInterval::unknown(evidence)];
     for leadership in &evidence.leaderships {
-        let standing = if leadership.leader == member {
+        let state = if leadership.leader == member {
             MemberState::Leader
         } else {
             MemberState::Follower
         };
-        push_state(&mut lane, leadership.from, leadership.term, standing, true);
+        push_state(&mut lane, leadership.from, leadership.term, state, true);
     }
     lane
 }
@@ -203,13 +210,18 @@ fn overwrite_range(lane: &mut Vec<StateInterval>, now: StateInterval, until: Opt
 pub fn collect_votes(evidence: &IndexedLogs<'_>) -> Vec<Vote> {
     /// The candidate's member index, and the ballot as the candidate logs it.
     type RequestKey = (usize, Ballot);
-    let lines = |by: usize| evidence.logs[by].records.iter().map(move |line| (by, line));
+    let lines = |observer: usize| {
+        evidence.logs[observer]
+            .records
+            .iter()
+            .map(move |line| (observer, line))
+    };
     let records = evidence.member_indices().flat_map(lines);
     let mut answers: HashMap<RequestKey, Vec<(Timestamp, VoteReply)>> = HashMap::new();
     let mut results: HashMap<RequestKey, Vec<(Timestamp, bool)>> = HashMap::new();
     for (member, record) in records.clone() {
         match record.event {
-            LogEvent::Answers(ballot, answer) => {
+            LogEvent::VoteRequestHandled(ballot, answer) => {
                 let Some(candidate) = evidence.member_index(ballot.peer) else {
                     continue;
                 };
@@ -217,7 +229,7 @@ pub fn collect_votes(evidence: &IndexedLogs<'_>) -> Vec<Vote> {
                 let list = answers.entry((candidate, Ballot { peer, ..ballot }));
                 list.or_default().push((record.at, answer));
             }
-            LogEvent::Hears(ballot, granted) => {
+            LogEvent::VoteResponseReceived(ballot, granted) => {
                 let list = results.entry((member, ballot)).or_default();
                 list.push((record.at, granted));
             }
@@ -226,7 +238,7 @@ pub fn collect_votes(evidence: &IndexedLogs<'_>) -> Vec<Vote> {
     }
     let mut votes = Vec::new();
     for (member, record) in records.clone() {
-        let LogEvent::Asks(ballot) = record.event else {
+        let LogEvent::VoteRequestSent(ballot) = record.event else {
             continue;
         };
         let Some(to) = evidence.member_index(ballot.peer) else {
@@ -240,26 +252,26 @@ pub fn collect_votes(evidence: &IndexedLogs<'_>) -> Vec<Vote> {
         let result = take_first_since(responses, since);
         // If the voter has no log, assume that the request arrived halfway between request and response.
         let halfway = result.map(|(at, _)| record.at.midpoint(at));
-        let asked = Vote {
+        let request = Vote {
             from: member,
             to,
             term: ballot.term,
-            pre: ballot.pre,
+            is_pre_vote: ballot.is_pre_vote,
             granted: None,
             sent: record.at,
             arrived: answer.map(|(at, _)| at).or(halfway),
         };
-        votes.push(asked);
+        votes.push(request);
         let granted = answer.map(|(_, answer)| answer == VoteReply::Granted);
         let granted = granted.or(result.map(|(_, granted)| granted));
-        if let Some(sent) = asked.arrived.filter(|_| !is_ignored) {
+        if let Some(sent) = request.arrived.filter(|_| !is_ignored) {
             votes.push(Vote {
                 from: to,
                 to: member,
                 granted: granted,
                 sent,
                 arrived: result.map(|(at, _)| at),
-                ..asked
+                ..request
             });
         }
     }

@@ -54,14 +54,16 @@ pub fn html(incident: &Incident) -> String {
         render_svg_timeline(incident)
     );
     for (item, quotes) in findings_with_quotes(incident) {
-        let [what, then, next, quotes] = [
+        let [headline, consequences, advice, quotes] = [
             item.headline,
             item.consequences,
             item.advice,
             quotes.join("\n"),
         ]
         .map(|text| escape_markup(&text));
-        text += &format!("<li><b>{what}</b> {then}\n<p>{next}</p>\n<pre>{quotes}</pre>\n");
+        text += &format!(
+            "<li><b>{headline}</b> {consequences}\n<p>{advice}</p>\n<pre>{quotes}</pre>\n"
+        );
     }
     text += "</ol>\n<ul>\n";
     for remark in sentences::log_caveats(incident) {
@@ -101,7 +103,7 @@ pub fn warnings_section(incident: &Incident) -> [String; 2] {
     }
     lines.extend((!list.omitted.is_empty()).then_some(list.omitted));
     lines.extend(
-        list.unread
+        list.unparsed_lines
             .map(|(text, line)| format!("{text} {}", locate(line))),
     );
     [list.heading, lines.join("\n")]
@@ -136,8 +138,8 @@ fn timeline_range(incident: &Incident) -> (Timestamp, Timestamp) {
 }
 
 /// Returns the text-art character, SVG colour and legend label for a member state.
-fn state_style(standing: MemberState) -> (char, &'static str, &'static str) {
-    match standing {
+fn state_style(member_state: MemberState) -> (char, &'static str, &'static str) {
+    match member_state {
         MemberState::Leader => ('█', "#1d4ed8", tr!("ticket.leader")),
         MemberState::Follower => ('─', "#94a3b8", tr!("ticket.follower")),
         MemberState::Candidate => ('?', "#f59e0b", tr!("ticket.candidate")),
@@ -163,7 +165,7 @@ fn render_text_timeline(incident: &Incident) -> String {
     let (start, end) = (format_time(from, 1), format_time(to, 1));
     let gap = (WIDTH_CHARS as usize).saturating_sub(start.len() + end.len());
     let mut text = format!("{:names$}  {start}{}{end}\n", "", " ".repeat(gap));
-    for (member, lane) in incident.members.iter().zip(&incident.lanes) {
+    for (member, lane) in incident.members.iter().zip(&incident.state_timelines) {
         let parts = clip_intervals(lane, (from, to));
         let row = (0..WIDTH_CHARS).map(|column| {
             let at = from + (to - from) / (2 * WIDTH_CHARS) * (2 * column + 1);
@@ -173,8 +175,8 @@ fn render_text_timeline(incident: &Incident) -> String {
         let row: String = row.collect();
         let _ = writeln!(text, "{:names$}  {}", member.name, row.trim_end());
     }
-    let legend = LEGEND_STATES.map(|standing| {
-        let (character, _, name) = state_style(standing);
+    let legend = LEGEND_STATES.map(|member_state| {
+        let (character, _, name) = state_style(member_state);
         format!("{character} {name}")
     });
     let _ = writeln!(text, "\n{:names$}  {}", "", legend.join("   "));
@@ -197,11 +199,16 @@ fn render_svg_timeline(incident: &Incident) -> String {
         format_time(from, 1),
         format_time(to, 1)
     );
-    for ((member, lane), row) in incident.members.iter().zip(&incident.lanes).zip(1..) {
+    for ((member, lane), row) in incident
+        .members
+        .iter()
+        .zip(&incident.state_timelines)
+        .zip(1..)
+    {
         let (y, name) = (row * ROW_HEIGHT_PX, escape_markup(&member.name));
         let _ = writeln!(text, "<text x=\"0\" y=\"{}\">{name}</text>", y + 14);
-        for (start, end, standing) in clip_intervals(lane, (from, to)) {
-            let (_, colour, name) = state_style(standing);
+        for (start, end, member_state) in clip_intervals(lane, (from, to)) {
+            let (_, colour, name) = state_style(member_state);
             let (left, width) = (x(start), (x(end) - x(start)).max(1));
             let _ = writeln!(
                 text,
@@ -210,8 +217,8 @@ fn render_svg_timeline(incident: &Incident) -> String {
         }
     }
     let y = height - ROW_HEIGHT_PX;
-    for (standing, index) in LEGEND_STATES.into_iter().zip(0..) {
-        let (_, colour, name) = state_style(standing);
+    for (member_state, index) in LEGEND_STATES.into_iter().zip(0..) {
+        let (_, colour, name) = state_style(member_state);
         let left = LEFT_PX + index * 160;
         let _ = writeln!(
             text,

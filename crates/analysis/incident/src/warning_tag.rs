@@ -40,10 +40,16 @@ pub fn tag(
     use LogEvent::*;
     let is_warning = match event {
         _ if message.level >= Level::Warning => true,
-        Tells { topic, .. } => topic != Symptom::Defragmented,
-        Runs | Exits(_) => has_keyword(&message.text) && !message.text.contains("status=0/"),
-        Fails(_) | Unrecognized | Harmless | ForcesNewCluster => true,
-        Unannounced | Misses { .. } | HasMissed { .. } | Slow(..) | StepsDown => true,
+        SymptomReported { symptom, .. } => symptom != Symptom::Defragmented,
+        Routine | ProcessExited(_) => {
+            has_keyword(&message.text) && !message.text.contains("status=0/")
+        }
+        FatalError(_) | Unrecognized | Harmless | ForcesNewCluster => true,
+        PublishFailed
+        | PeerConnectionFailed { .. }
+        | PeerProbeFailed { .. }
+        | Slow(..)
+        | StepsDown => true,
         _ => false,
     };
     let text = is_warning.then(|| message.text_with_error().to_ascii_lowercase())?;

@@ -109,7 +109,10 @@ pub fn group_warnings(streams: &[LogStream], logs: &[MemberLog]) -> Vec<WarningG
     }
     groups.shared_sort_by_key(|(group, first, is_etcd)| {
         let is_fatal = group.level == Level::Fatal
-            || matches!(first.event, LogEvent::Fails(_) | LogEvent::Exits(_));
+            || matches!(
+                first.event,
+                LogEvent::FatalError(_) | LogEvent::ProcessExited(_)
+            );
         let is_notice = first.event == LogEvent::Harmless;
         let rank = (is_fatal, !is_notice, *is_etcd, group.level, group.count);
         (std::cmp::Reverse(rank), group.line)

@@ -3,7 +3,7 @@
 use crate::support;
 use proptest::prelude::*;
 use proptest::test_runner::{Config, RngSeed};
-use quorum_incident::{Anonymizer, Incident, mask, sentences, ticket};
+use quorum_incident::{Anonymizer, Incident, anonymize, sentences, ticket};
 use regex_lite::{Captures, Regex};
 use std::net::{Ipv4Addr, Ipv6Addr};
 
@@ -58,7 +58,7 @@ fn with_brackets(host: &str) -> String {
 
 /// Returns everything that can be shared of the anonymized `incident`.
 fn shared_texts(incident: &Incident) -> Vec<String> {
-    let masked = mask(incident);
+    let masked = anonymize(incident);
     let linked = masked
         .to_link()
         .map(|link| Incident::from_link(&link).unwrap().to_file());
@@ -140,7 +140,7 @@ fn posted_excerpts_lose_their_hosts_and_keep_their_diagnosis() {
             let entries = sentences::describe_warnings(incident).entries;
             entries.into_iter().map(|it| it.hint.to_string()).collect()
         };
-        assert_eq!(hints(&mask(&incident)), hints(&incident), "{path:?}");
+        assert_eq!(hints(&anonymize(&incident)), hints(&incident), "{path:?}");
     }
 }
 

@@ -245,7 +245,7 @@ impl<'a> Excerpt<'a> {
             }
             LeaderLost if headline.contains("last heard from") => (
                 Claim::Silence,
-                self.allows_silence(at, finding.change?.at, log),
+                self.allows_silence(at, finding.leader_change?.at, log),
             ),
             _ => return None,
         })

@@ -1,7 +1,7 @@
 //! Tests that saved files, shared links and reports hold the full analysis, and that released links still open.
 
 use crate::support;
-use quorum_incident::{Incident, json_report, mask, sentences, ticket};
+use quorum_incident::{Incident, anonymize, json_report, sentences, ticket};
 
 /// Returns the summary of write availability, followed by the text of the most severe finding.
 fn summary(incident: &Incident) -> String {
@@ -40,7 +40,7 @@ fn incident_with_errors() -> Incident {
 
 #[test]
 fn unrecognised_lines_are_counted_and_shared_masked() {
-    let link = mask(&incident_with_errors()).to_link().unwrap();
+    let link = anonymize(&incident_with_errors()).to_link().unwrap();
     let shared = Incident::from_link(&link).unwrap();
     let unknown = shared.unrecognized_groups();
     assert_eq!((unknown.len(), unknown[0].1, unknown[19].1), (20, 2, 12));
@@ -77,6 +77,10 @@ fn file_with_impossible_times_is_rejected() {
     let mut incident = incident_with_errors();
     let reloaded = Incident::from_file(&incident.to_file());
     assert_eq!(reloaded.as_ref(), Some(&incident));
-    incident.findings[0].change.as_mut().unwrap().leaderless_us = i64::MIN;
+    incident.findings[0]
+        .leader_change
+        .as_mut()
+        .unwrap()
+        .leaderless_us = i64::MIN;
     assert_eq!(Incident::from_file(&incident.to_file()), None);
 }

@@ -53,7 +53,7 @@ fn is_reported_by(event: &TruthEvent, finding: &Finding) -> bool {
         }
         "started" => finding.kind == FindingKind::ClusterStarted,
         "wrote 9,000 keys" => finding
-            .caught_up
+            .snapshot_catch_up
             .is_some_and(|missed| missed.entries > 9_000),
         "looked" | "started new" | "end" => false,
         kind => panic!("unknown ground truth event: {kind}"),
@@ -98,7 +98,7 @@ fn findings_match_injected_faults_exactly() {
             let happened = events.iter().any(|event| is_reported_by(event, finding))
                 || finding.kind == FindingKind::QuorumLost
                 || finding.kind == FindingKind::LeaderLost
-                    && finding.change.is_some()
+                    && finding.leader_change.is_some()
                     && has_reason;
             assert!(happened, "false finding: {}\n{text}", texts.headline);
             assert!(!finding.lines.is_empty(), "no evidence: {}", texts.headline);

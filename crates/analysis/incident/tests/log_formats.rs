@@ -16,8 +16,8 @@ fn format_findings(incident: &Incident) -> Vec<String> {
             "{:?} {members:?} {} {until:?} {:?} {:?}",
             finding.kind,
             stamp::format_time(finding.from, 0),
-            finding.change,
-            finding.caught_up
+            finding.leader_change,
+            finding.snapshot_catch_up
         )
     });
     findings.collect()
@@ -477,7 +477,10 @@ fn v3_3_logs_give_same_findings() {
                     FindingKind::Stopped { .. } => "stopped",
                     kind => kind.name(),
                 };
-                format!("{kind} {:?} {:?}", finding.members, finding.caught_up)
+                format!(
+                    "{kind} {:?} {:?}",
+                    finding.members, finding.snapshot_catch_up
+                )
             }));
             kinds.sort();
             kinds

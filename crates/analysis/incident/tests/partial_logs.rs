@@ -167,7 +167,7 @@ fn matches_truth(
             .quota_exceeded_at
             .is_some_and(|full| at >= full - TOLERANCE_US),
         FindingKind::Corrupt
-        | FindingKind::Certificate { .. }
+        | FindingKind::TlsRejected { .. }
         | FindingKind::ClusterIdMismatch
         | FindingKind::ClockSkew { .. } => false,
         FindingKind::Added => affected.iter().all(|a| truth.added.contains(a)),
@@ -178,8 +178,8 @@ fn matches_truth(
         }
         _ => true,
     };
-    let change = finding.change.filter(|change| {
-        change.next.is_some()
+    let change = finding.leader_change.filter(|change| {
+        change.new_leader.is_some()
             && change.leaderless_us >= 0
             && !change.graceful
             && finding.kind != FindingKind::ClusterStarted
@@ -390,7 +390,10 @@ fn check_subsets(subsets: impl Fn(&Logs, &[TruthEvent]) -> Vec<(String, Logs)>, 
                     continue;
                 }
                 let is_reported = incident.findings.iter().any(|finding| {
-                    let old_leader = finding.change.iter().map(|change| &change.before);
+                    let old_leader = finding
+                        .leader_change
+                        .iter()
+                        .map(|change| &change.old_leader);
                     let mut affected = finding.members.iter().chain(old_leader);
                     affected.any(|index| members[*index] == member)
                         && span.overlaps(finding.from, finding.until.unwrap_or(last), TOLERANCE_US)

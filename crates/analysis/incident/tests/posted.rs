@@ -42,7 +42,7 @@ fn posted_logs_match_golden_summaries() {
             );
             actual += &format!("{}\n", text.trim_end());
         }
-        if let Some((text, line)) = warnings.unread {
+        if let Some((text, line)) = warnings.unparsed_lines {
             actual += &format!("  {text} {}\n", line.number);
         }
     }

@@ -47,7 +47,7 @@ fn is_covered(finding: &Finding, earlier: &Incident, later: &Incident) -> bool {
     );
     later.findings.iter().any(|other| {
         let until = other
-            .change
+            .leader_change
             .map(|change| change.at)
             .max(other.until)
             .filter(|_| other.until.is_some());

@@ -41,7 +41,7 @@ fn temporary_etcd_is_an_ordinary_restart() {
         (
             incident.findings.len(),
             incident.leaderships.len(),
-            incident.voters
+            incident.max_voters
         ),
         (1, 1, 3)
     );

@@ -2,7 +2,7 @@
 
 use crate::support;
 use crate::support::{analyze_text, assert_report, posted_log};
-use quorum_incident::{Incident, json_report, mask, sentences, ticket};
+use quorum_incident::{Incident, anonymize, json_report, sentences, ticket};
 use serde_json::json;
 
 fn line(second: u32, level: &str, message: &str) -> String {
@@ -251,7 +251,7 @@ fn errors_that_only_k3s_reports_are_explained() {
 #[test]
 fn shared_incident_keeps_its_warnings_but_not_their_host() {
     let log = healthy_log("Mar 10 10:00:05 secret-host kernel: I/O error at 10.9.8.7\n");
-    let shared = Incident::from_file(&mask(&analyze_text(&log)).to_file()).unwrap();
+    let shared = Incident::from_file(&anonymize(&analyze_text(&log)).to_file()).unwrap();
     assert_report(
         &shared,
         &["I/O error at 198.51.100.1", "1× · 10:00:05.0"],

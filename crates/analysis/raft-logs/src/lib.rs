@@ -20,7 +20,8 @@ pub mod text;
 
 pub use analysis::LogVerdict;
 pub use analysis::{
-    EntryFate, EntryId, Feasibility, GivenLogs, Impossibility, LeaderTerm, LogHistory, WatchGoal,
+    DemonstrationGoal, EntryFate, EntryId, Feasibility, GivenLogs, Impossibility, LeaderTerm,
+    LogHistory,
 };
 pub use input::{LogInput, MAX_INPUT_BYTES};
 pub use notation::Notation;

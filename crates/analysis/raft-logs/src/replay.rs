@@ -6,7 +6,7 @@
 //!
 //! Lessons and homework that use `start logs` depend on the exact run, which a test pins with trace hashes.
 
-use crate::analysis::{GivenLogs, LeaderTerm, LogHistory, WatchGoal};
+use crate::analysis::{DemonstrationGoal, GivenLogs, LeaderTerm, LogHistory};
 use crate::notation::Notation;
 use quorum_cluster::{Action, ClientId, EtcdVersion, Packet, World, WorldOptions};
 use quorum_kv::Request;
@@ -16,7 +16,7 @@ use quorum_timeline::{Position, Session, Setup};
 /// The time between actions that a viewer should see one after the other.
 const PAUSE_US: u64 = 5_000;
 /// The least time that remains on every election timer at the end of a history.
-const QUIET_US: u64 = 60_000;
+const MIN_TIMER_REMAINING_US: u64 = 60_000;
 /// The number of simulation steps after which a wait fails.
 const WAIT_LIMIT_STEPS: u32 = 20_000;
 
@@ -35,7 +35,7 @@ pub struct Demonstration {
     /// The position at which each of these terms starts.
     pub term_starts: Vec<Position>,
     /// The position at which the members have the given logs, and no leader.
-    pub given_at: Position,
+    pub given_logs_position: Position,
 }
 
 impl LogHistory {
@@ -65,19 +65,19 @@ impl LogHistory {
     pub fn replay(&self, session: &mut Session) -> ReplayResult<Vec<Position>> {
         let mut driver = Driver { session };
         let starts = driver.play_terms(&self.terms)?;
-        driver.restart_timers_below(QUIET_US)?;
+        driver.restart_timers_below(MIN_TIMER_REMAINING_US)?;
         Ok(starts)
     }
 
     /// Plays the history, followed by the terms that achieve `goal`. Returns `None` if no run achieves it.
-    pub fn demonstrate(&self, goal: Option<WatchGoal>) -> Option<Demonstration> {
+    pub fn demonstrate(&self, goal: Option<DemonstrationGoal>) -> Option<Demonstration> {
         self.demonstrate_with(goal, EtcdVersion::default(), &Notation::default())
     }
 
     /// Does the same as [`Self::demonstrate`], with the given version of etcd and the names of `notation`.
     pub fn demonstrate_with(
         &self,
-        goal: Option<WatchGoal>,
+        goal: Option<DemonstrationGoal>,
         version: EtcdVersion,
         notation: &Notation,
     ) -> Option<Demonstration> {
@@ -88,14 +88,14 @@ impl LogHistory {
             session.act(Action::NameMembers { names }).ok()?;
         }
         let mut term_starts = self.replay(&mut session).ok()?;
-        let given_at = session.position();
+        let given_logs_position = session.position();
         if let [earlier @ .., last] = &history.terms[self.terms.len()..] {
             let mut driver = Driver {
                 session: &mut session,
             };
             term_starts.extend(driver.play_terms(earlier).ok()?);
             term_starts.push(driver.elect(last).ok()?);
-            if !matches!(goal, Some(WatchGoal::Win(_))) {
+            if !matches!(goal, Some(DemonstrationGoal::Win(_))) {
                 driver.replicate(last).ok()?;
             }
         }
@@ -103,7 +103,7 @@ impl LogHistory {
             session,
             history,
             term_starts,
-            given_at,
+            given_logs_position,
         })
     }
 }

@@ -28,12 +28,12 @@ pub(super) fn lint_page(lesson: &Lesson, path: &Path, update: bool) -> Vec<Lint>
     }
     let mut lints = lint_faq(lesson);
     // If the page's script fails, the general lesson checks report it.
-    if let (true, Ok(scenes)) = (lints.is_empty(), animation_rows(lesson)) {
+    if let (true, Ok(animation)) = (lints.is_empty(), animation_rows(lesson)) {
         let message = if update {
-            let written = std::fs::write(&file, &scenes);
+            let written = std::fs::write(&file, &animation);
             written.err().map(|error| error.to_string())
         } else {
-            (saved.as_ref() != Some(&scenes))
+            (saved.as_ref() != Some(&animation))
                 .then(|| "out of date; delete it, or regenerate it with --story".to_owned())
         };
         lints.extend(message.map(|message| Lint {

@@ -11,7 +11,7 @@ use std::io;
 use std::path::{Path, PathBuf};
 
 #[derive(Deserialize)]
-struct Part {
+struct CoursePart {
     lessons: Vec<String>,
 }
 
@@ -35,7 +35,7 @@ pub(super) fn check_glossary_order(folder: &Path) -> Result<Vec<String>, String>
     let Ok(json) = read(&index) else {
         return Ok(Vec::new());
     };
-    let parts: Vec<Part> = serde_json::from_str(&json).map_err(|error| {
+    let parts: Vec<CoursePart> = serde_json::from_str(&json).map_err(|error| {
         let index = index.display();
         format!("{index}: note: glossary terms were not checked: {error}")
     })?;

@@ -3,7 +3,8 @@
 use super::{ExitResult, STDIN_PATH};
 use clap::ValueEnum;
 use quorum_incident::{
-    Incident, MAX_FILES, MAX_TOTAL_BYTES, ReadError, Reader, json_report, mask, sentences, ticket,
+    Incident, MAX_FILES, MAX_TOTAL_BYTES, ReadError, Reader, anonymize, json_report, sentences,
+    ticket,
 };
 use std::fs::File;
 use std::io::{self, Read, Write};
@@ -59,7 +60,7 @@ pub(super) fn run(
     reader.now = now.ok().and_then(|now| i64::try_from(now.as_micros()).ok());
     let mut incident = reader.finish();
     if options.report.is_some() && !options.no_anonymise {
-        incident = mask(&incident);
+        incident = anonymize(&incident);
     }
     if options.json {
         writeln!(out, "{:#}", json_report(&incident))?;

@@ -69,7 +69,7 @@ pub(super) fn run(
         }
         print_verdict(&given, &verdict, out)?;
         if is_possible != Some(false) {
-            print_future(&given, out)?;
+            print_elections_and_fates(&given, out)?;
         }
     }
     Ok(status)
@@ -88,7 +88,7 @@ fn to_json(given: &LogInput, verdict: &LogVerdict, is_possible: Option<bool>) ->
     );
     json!({
         "possible": is_possible,
-        "reason": (is_possible != Some(true)).then(|| notation.reason(logs, verdict)),
+        "reason": (is_possible != Some(true)).then(|| notation.summarize_verdict(logs, verdict)),
         "electable": electable.iter().map(|member| member + 1).collect::<Value>(),
         "entries": entries.collect::<Value>(),
     })
@@ -104,26 +104,26 @@ fn print_logs(given: &LogInput, out: &mut impl Write) -> io::Result<()> {
 fn print_verdict(given: &LogInput, verdict: &LogVerdict, out: &mut impl Write) -> io::Result<()> {
     let LogInput { logs, notation, .. } = given;
     writeln!(out, "\n{}.", verdict.heading(logs))?;
-    for paragraph in notation.explain(logs, verdict) {
+    for paragraph in notation.explain_verdict(logs, verdict) {
         writeln!(out, "  {paragraph}")?;
     }
     if let Feasibility::Possible(history) = &verdict.feasibility {
         for line in notation.history_lines(history) {
-            writeln!(out, "  {}: {}", line.heading, line.sentence)?;
+            writeln!(out, "  {}: {}", line.heading, line.description)?;
         }
     }
     Ok(())
 }
 
-fn print_future(given: &LogInput, out: &mut impl Write) -> io::Result<()> {
+fn print_elections_and_fates(given: &LogInput, out: &mut impl Write) -> io::Result<()> {
     let LogInput { logs, notation, .. } = given;
     writeln!(out, "\n{}", tr!("given.who"))?;
     for member in logs.members() {
-        writeln!(out, "  {}", notation.election(logs, member))?;
+        writeln!(out, "  {}", notation.describe_election(logs, member))?;
     }
     writeln!(out, "\nWhich entries survive?")?;
     for entry in notation.entries(logs) {
-        writeln!(out, "  {}", notation.fate(logs, entry))?;
+        writeln!(out, "  {}", notation.describe_fate(logs, entry))?;
     }
     writeln!(
         out,

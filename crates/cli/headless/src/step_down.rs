@@ -20,7 +20,7 @@ impl StepDowns {
     /// Takes the next event of the trace. Returns its description if a leader steps down because of a higher term.
     pub(super) fn observe(
         &mut self,
-        fact: &TraceEventKind,
+        kind: &TraceEventKind,
         names: &Names,
     ) -> Option<EventDescription> {
         let TraceEventKind::Learned {
@@ -28,7 +28,7 @@ impl StepDowns {
             event: Event::RoleChanged {
                 role, term, reason, ..
             },
-        } = fact
+        } = kind
         else {
             return None;
         };

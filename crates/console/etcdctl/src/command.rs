@@ -162,7 +162,7 @@ pub(crate) fn subcommands(release: &Release, path: &[&'static Command]) -> Vec<&
         .last()
         .into_iter()
         .flat_map(|command| command.subcommands);
-    all.filter(|sub| release.has(&format!("{parent} {}", sub.name())))
+    all.filter(|sub| release.has_command_or_flag(&format!("{parent} {}", sub.name())))
         .collect()
 }
 
@@ -197,7 +197,7 @@ fn existing_flags(
 ) -> Vec<&'static Flag> {
     let owner = path_name(owner);
     flags
-        .filter(|flag| release.has(&format!("{owner} --{}", flag.name)))
+        .filter(|flag| release.has_command_or_flag(&format!("{owner} --{}", flag.name)))
         .collect()
 }
 

@@ -23,7 +23,7 @@ pub struct CommandLineInfo {
 }
 
 /// Analyzes a command line without running it. `api` is the API version to assume unless the line sets `ETCDCTL_API`.
-pub fn inspect_command_line_for(version: EtcdVersion, line: &str, api: &str) -> CommandLineInfo {
+pub fn inspect_command_line(version: EtcdVersion, line: &str, api: &str) -> CommandLineInfo {
     let release = Release::of(version);
     let mut inspection = CommandLineInfo::default();
     let Some(words) = expand_first_command(line) else {

@@ -195,11 +195,11 @@ pub(super) fn parse_command(args: &[String], env: &Env) -> Result<EtcdCommand, E
     if let [command, ..] = args
         && ["gateway", "grpc-proxy"].contains(&&command[..])
     {
-        let why = format!(
+        let message = format!(
             "`etcd {command}` exists in etcd {}, but is not simulated.",
             release.version
         );
-        return Err((1, format!("{HINT_PREFIX}{why}")));
+        return Err((1, format!("{HINT_PREFIX}{message}")));
     }
     let args = &with_env_flags(args, env)[..];
     let has_flag = |flag: &str| {
@@ -228,8 +228,9 @@ pub(super) fn parse_command(args: &[String], env: &Env) -> Result<EtcdCommand, E
     let (mut launch, given) = parse_flags(release, Launch::default_flags(), args)?;
     let value = |flag: &str| last_value(&given, flag);
     if value("listen-client-urls").is_some() && value("advertise-client-urls").is_none() {
-        let why = "--advertise-client-urls is required when --listen-client-urls is set explicitly";
-        return Err((1, format!("failed to verify flags: {why}")));
+        let message =
+            "--advertise-client-urls is required when --listen-client-urls is set explicitly";
+        return Err((1, format!("failed to verify flags: {message}")));
     }
     if launch.data_dir.is_empty() {
         launch.data_dir = default_data_dir(&launch.name);
@@ -255,17 +256,17 @@ pub(super) fn parse_command(args: &[String], env: &Env) -> Result<EtcdCommand, E
     });
     let Some(machine) = machine_listening_at(first) else {
         let urls = address.map_or_else(|| launch.peer_urls.join(","), str::to_owned);
-        let why = format!(
+        let message = format!(
             "no simulated machine has the address {urls}; infra1 has http://127.0.0.1:2380, infra2 http://127.0.0.1:22380"
         );
-        return Err((1, why));
+        return Err((1, message));
     };
-    let matters = |flag: &String| {
+    let is_reported = |flag: &String| {
         !SILENT_FLAG_SUBSTRINGS
             .iter()
             .any(|silent| flag.contains(silent))
     };
-    let given = given.into_iter().map(|(flag, _)| flag).filter(matters);
+    let given = given.into_iter().map(|(flag, _)| flag).filter(is_reported);
     let ignored = given.filter(|flag| ignored_flag_kind(release, flag).is_some());
     let launch = Box::new(launch);
     Ok(EtcdCommand::Start(machine, launch, ignored.collect()))
@@ -284,7 +285,7 @@ Starts a member on the machine that matches --initial-advertise-peer-urls, or el
 /// Returns the value type of the flag `name`, or `None` if `release` has no such flag.
 pub(super) fn flag_kind(release: &Release, name: &str) -> Option<FlagKind> {
     match name {
-        _ if !release.has(&format!("etcd --{name}")) => None,
+        _ if !release.has_command_or_flag(&format!("etcd --{name}")) => None,
         "force-new-cluster" | "pre-vote" => Some(FlagKind::Bool),
         name => ignored_flag_kind(release, name)
             .or_else(|| set_flag(&mut Launch::default(), name, "").map(|_| FlagKind::Text)),
@@ -304,7 +305,7 @@ fn ignored_flag_kind(release: &Release, name: &str) -> Option<FlagKind> {
 ///
 /// # Errors
 /// Returns etcd's exit code and error message if a flag or value is invalid.
-pub fn apply_etcd_flags_for(
+pub fn apply_etcd_flags(
     version: EtcdVersion,
     launch: Launch,
     words: &[String],
@@ -339,13 +340,13 @@ fn parse_flags(
         }
     });
     let quote = release.stray_argument_quote;
-    let verified = match args.map_err(|why| (2, why))?.first() {
+    let verified = match args.map_err(|message| (2, message))?.first() {
         Some(word) => Err(format!("{quote}{word}{quote} is not a valid flag")),
         None => (gates.validate(release, |flag| last_value(&given, flag)))
             .and_then(|()| validate_flags(release, &given))
             .and_then(|()| validate_timeouts(&launch)),
     };
-    verified.map_err(|why| (1, format!("failed to verify flags: {why}")))?;
+    verified.map_err(|message| (1, format!("failed to verify flags: {message}")))?;
     Ok((launch, given))
 }
 
@@ -364,9 +365,9 @@ fn validate_flags(release: &Release, given: &GivenFlags) -> Result<(), String> {
         ));
     }
     if !release.has_v2_api && value("discovery-fallback") == Some("proxy") {
-        let why =
+        let message =
             "v2 proxy is deprecated, and --discovery-fallback can't be configured as \"proxy\"";
-        return Err(why.to_owned());
+        return Err(message.to_owned());
     }
     if let Some(flag) = release
         .graduated_flags
@@ -465,7 +466,7 @@ mod tests {
 
     fn parse(line: &str) -> Result<Launch, ExitError> {
         let words: Vec<String> = line.split_whitespace().map(str::to_owned).collect();
-        apply_etcd_flags_for(EtcdVersion::default(), Launch::default(), &words)
+        apply_etcd_flags(EtcdVersion::default(), Launch::default(), &words)
     }
 
     #[test]
@@ -475,7 +476,7 @@ mod tests {
         assert_eq!(launch.data_dir, "/var/lib/etcd");
         assert!(launch.force_new_cluster && launch.existing);
         assert_eq!(launch.settings.snapshot_count, 5);
-        for (line, code, why) in [
+        for (line, code, message) in [
             (
                 "--peer-urls=x",
                 2,
@@ -513,7 +514,7 @@ mod tests {
                 "failed to verify flags: --election-timeout[1000ms] should be at least as 5 times as --heartbeat-interval[500ms]",
             ),
         ] {
-            assert_eq!(parse(line), Err((code, why.to_owned())), "{line}");
+            assert_eq!(parse(line), Err((code, message.to_owned())), "{line}");
         }
     }
 
@@ -522,9 +523,10 @@ mod tests {
         for flag in ["peer", "client", "client-http", "metrics"] {
             let listen = |urls: &str| parse(&format!("--listen-{flag}-urls {urls}")).map(|_| ());
             for url in ["http://infra1:2380", "https://:2380"] {
-                let why = format!("failed to verify flags: expected IP in URL for binding ({url})");
+                let message =
+                    format!("failed to verify flags: expected IP in URL for binding ({url})");
                 let result = listen(&format!("http://10.0.0.1:2380,{url}"));
-                assert_eq!(result, Err((1, why)));
+                assert_eq!(result, Err((1, message)));
             }
             let fine = "http://localhost:1,https://0.0.0.0:2,http://[::1]:3,unix://infra1:4";
             assert_eq!(listen(fine), Ok(()), "{flag}");

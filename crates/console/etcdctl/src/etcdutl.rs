@@ -27,8 +27,8 @@ pub(crate) static ROOT: Command =
                     call.out.eprintln(
                 "Command \"save\" is deprecated, Use `etcdctl snapshot save` to download snapshot",
             );
-                    let why = "In order to download snapshot use: `etcdctl snapshot save ...`";
-                    fail(exit::BAD_ARGS, why)
+                    let reason = "In order to download snapshot use: `etcdctl snapshot save ...`";
+                    fail(exit::BAD_ARGS, reason)
                 }),
                 Command::new(
                     "restore <filename> --data-dir <output dir> [options]",
@@ -106,8 +106,8 @@ pub(crate) fn defragment(call: &mut Invocation) -> Result<NextStep, StopReason> 
             } else {
                 "open"
             };
-            let why = format!("{syscall} {database}: no such file or directory");
-            let message = format!("Failed to defragment etcd data[{directory}] ({why})");
+            let reason = format!("{syscall} {database}: no such file or directory");
+            let message = format!("Failed to defragment etcd data[{directory}] ({reason})");
             fail(exit::ERROR, message)
         }
     }
@@ -116,8 +116,8 @@ pub(crate) fn defragment(call: &mut Invocation) -> Result<NextStep, StopReason> 
 /// Runs `snapshot status` for etcdctl or etcdutl.
 pub(super) fn snapshot_status(call: &mut Invocation) -> Result<NextStep, StopReason> {
     let [path] = call.args() else {
-        let why = "snapshot status requires exactly one argument";
-        return fail(exit::BAD_ARGS, why);
+        let reason = "snapshot status requires exactly one argument";
+        return fail(exit::BAD_ARGS, reason);
     };
     if call.release().checks_file_first {
         find_file(call, path)?;
@@ -143,11 +143,11 @@ fn hash_file(call: &mut Invocation) -> Result<NextStep, StopReason> {
         0 => store.revision().0.cast_signed(),
         revision => revision,
     };
-    let result = store.hash_kv(revision).or_else(|why| {
+    let result = store.hash_kv(revision).or_else(|reason| {
         // No server is involved, so the error lacks the server's prefix.
         fail(
             exit::ERROR,
-            why.to_string().trim_start_matches("etcdserver: "),
+            reason.to_string().trim_start_matches("etcdserver: "),
         )
     })?;
     let hash = result.hash ^ EMPTY_STORE_HASH;

@@ -28,13 +28,19 @@ impl Printer {
         }
         match event {
             ProgramEvent::Ready => {}
-            ProgramEvent::Answered { endpoint, answer } => {
-                return self.print_response(strip_tls_prefix(endpoint), answer);
+            ProgramEvent::Answered {
+                endpoint,
+                answer: response,
+            } => {
+                return self.print_response(strip_tls_prefix(endpoint), response);
             }
-            ProgramEvent::Watched { watch, answer } => {
-                if let CallResponseBody::Watch(events) = &answer.body {
+            ProgramEvent::Watched {
+                watch,
+                answer: response,
+            } => {
+                if let CallResponseBody::Watch(events) = &response.body {
                     let index = usize::try_from(*watch).unwrap_or_default();
-                    return self.on_watch_response(index, &answer.header, events);
+                    return self.on_watch_response(index, &response.header, events);
                 }
             }
             ProgramEvent::Failed { endpoint, error } => {
@@ -53,7 +59,10 @@ impl Printer {
                     });
                 }
             }
-            ProgramEvent::Locked { answer, key } => return self.on_lock_acquired(answer, key),
+            ProgramEvent::Locked {
+                answer: response,
+                key,
+            } => return self.on_lock_acquired(response, key),
             ProgramEvent::KeptAlive { header, id, ttl } => {
                 return self.print_keep_alive(header, *id, *ttl);
             }
@@ -99,8 +108,9 @@ impl Printer {
         if watch.created && watch.canceled.is_none() {
             return Ok(());
         }
-        if let Some(why) = &watch.canceled {
-            self.out.eprintln(&format!("watch was canceled ({why})"));
+        if let Some(message) = &watch.canceled {
+            self.out
+                .eprintln(&format!("watch was canceled ({message})"));
         } else if watch.events.is_empty() {
             let revision = header.revision;
             self.out.println(&format!("progress notify: {revision}"));
@@ -113,14 +123,14 @@ impl Printer {
     }
 
     fn on_endpoint_error(&mut self, endpoint: &str, error: &ProgramError) {
-        let why = self.format_error(error);
+        let message = self.format_error(error);
         let action = match &mut self.subcommand {
             Subcommand::Status { failed, .. } => {
                 *failed = true;
                 format!("get the status of endpoint {endpoint}")
             }
             Subcommand::HashKv { error, .. } => {
-                *error = Some(why.clone());
+                *error = Some(message.clone());
                 format!("get the hash of endpoint {endpoint}")
             }
             Subcommand::Defrag {
@@ -143,7 +153,8 @@ impl Printer {
             }
             _ => return,
         };
-        self.out.eprintln(&format!("Failed to {action} ({why})"));
+        self.out
+            .eprintln(&format!("Failed to {action} ({message})"));
     }
 
     fn on_lock_acquired(&mut self, reply: &CallResponse, key: &[u8]) -> Result<(), StopReason> {

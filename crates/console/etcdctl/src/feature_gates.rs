@@ -17,7 +17,7 @@ impl FeatureGates {
             };
             let (name, value) = (name.trim(), value.trim());
             let is_enabled = go::parse_bool(value)
-                .map_err(|why| format!("invalid value of {name}={value}, err: {why}"))?;
+                .map_err(|message| format!("invalid value of {name}={value}, err: {message}"))?;
             let mut is_known = false;
             for gate in release.feature_gates {
                 if gate.name == name {
@@ -56,8 +56,8 @@ impl FeatureGates {
         }
         let is_enabled = |name| self.0.get(name) == Some(&true);
         if is_enabled("LeaseCheckpointPersist") && !is_enabled("LeaseCheckpoint") {
-            let why = "enabling feature gate LeaseCheckpointPersist requires enabling feature gate LeaseCheckpoint";
-            return Err(why.to_owned());
+            let message = "enabling feature gate LeaseCheckpointPersist requires enabling feature gate LeaseCheckpoint";
+            return Err(message.to_owned());
         }
         Ok(())
     }

@@ -108,13 +108,13 @@ impl Flag {
 
     /// Checks that `value` has the flag's type. Fails with pflag's error message.
     pub fn validate(&self, value: &str) -> Result<(), String> {
-        self.kind.validate(value).map_err(|why| {
+        self.kind.validate(value).map_err(|message| {
             let name = match self.short {
                 Some(short) => format!("-{short}, --{}", self.name),
                 None => format!("--{}", self.name),
             };
             let value = go::quote(value.as_bytes());
-            format!("invalid argument {value} for \"{name}\" flag: {why}")
+            format!("invalid argument {value} for \"{name}\" flag: {message}")
         })
     }
 }
@@ -267,13 +267,17 @@ pub(crate) fn parse_go_flags(
             .or_else(|| rest.next().cloned());
         let value = value.ok_or_else(|| format!("flag needs an argument: -{name}"))?;
         let checked = kind.validate(&value).map_err(|_| "parse error".to_owned());
-        checked.and_then(|()| set(name, &value)).map_err(|why| {
-            let value = go::quote(value.as_bytes());
-            match kind {
-                FlagKind::Bool => format!("invalid boolean value {value} for -{name}: {why}"),
-                _ => format!("invalid value {value} for flag -{name}: {why}"),
-            }
-        })?;
+        checked
+            .and_then(|()| set(name, &value))
+            .map_err(|message| {
+                let value = go::quote(value.as_bytes());
+                match kind {
+                    FlagKind::Bool => {
+                        format!("invalid boolean value {value} for -{name}: {message}")
+                    }
+                    _ => format!("invalid value {value} for flag -{name}: {message}"),
+                }
+            })?;
     }
     Ok(rest.cloned().collect())
 }
@@ -288,8 +292,8 @@ pub(crate) fn parse_csv(text: &str) -> Result<Vec<String>, String> {
             let (item, after) = quoted.split_at(end.unwrap_or(quoted.len()));
             let after = after.strip_prefix('"');
             let after = after.filter(|after| after.is_empty() || after.starts_with(','));
-            let why = "extraneous or missing \" in quoted-field";
-            let after = after.ok_or_else(|| csv_error(text, why))?;
+            let message = "extraneous or missing \" in quoted-field";
+            let after = after.ok_or_else(|| csv_error(text, message))?;
             (item.replace("\"\"", "\""), after)
         } else {
             let (item, after) = next.split_at(next.find(',').unwrap_or(next.len()));
@@ -304,9 +308,9 @@ pub(crate) fn parse_csv(text: &str) -> Result<Vec<String>, String> {
     Ok(items)
 }
 
-fn csv_error(text: &str, why: &str) -> String {
+fn csv_error(text: &str, message: &str) -> String {
     let column = text.rfind('"').unwrap_or(0) + 1;
-    format!("parse error on line 1, column {column}: {why}")
+    format!("parse error on line 1, column {column}: {message}")
 }
 
 fn split_name_value(text: &str) -> (&str, Option<String>) {

@@ -73,21 +73,21 @@ pub(crate) fn parse_int(text: &str, base: u32) -> Result<i64, String> {
     match value {
         Ok(value) if negative => Ok((value as i64).wrapping_neg()),
         Ok(value) => Ok(value as i64),
-        Err(why) => Err(number_error("ParseInt", text, why)),
+        Err(reason) => Err(number_error("ParseInt", text, reason)),
     }
 }
 
 /// Parses an unsigned integer like Go's `strconv.ParseUint`.
 pub(crate) fn parse_uint(text: &str, base: u32) -> Result<u64, String> {
-    parse_magnitude(text, base).map_err(|why| number_error("ParseUint", text, why))
+    parse_magnitude(text, base).map_err(|reason| number_error("ParseUint", text, reason))
 }
 
 const ERR_SYNTAX: &str = "invalid syntax";
 const ERR_RANGE: &str = "value out of range";
 
-fn number_error(function: &str, text: &str, why: &str) -> String {
+fn number_error(function: &str, text: &str, reason: &str) -> String {
     let text = quote(text.as_bytes());
-    format!("strconv.{function}: parsing {text}: {why}")
+    format!("strconv.{function}: parsing {text}: {reason}")
 }
 
 fn parse_magnitude(text: &str, base: u32) -> Result<u64, &'static str> {

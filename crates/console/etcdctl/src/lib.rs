@@ -40,9 +40,9 @@ mod v3;
 mod version;
 mod writer;
 
-pub use command_line::{CommandLineInfo, inspect_command_line_for};
+pub use command_line::{CommandLineInfo, inspect_command_line};
 pub use env::Env;
-pub use etcd_flags::{ExitError, apply_etcd_flags_for};
+pub use etcd_flags::{ExitError, apply_etcd_flags};
 pub use kubectl::parse_kubectl_command;
 pub use output::{HINT_PREFIX, Output, Stream};
 pub use shell::{

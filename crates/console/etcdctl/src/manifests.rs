@@ -39,7 +39,8 @@ pub(crate) fn initial_state(world: &World, machine: NodeId, release: &Release) -
         member.client_url()
     );
     let file = |name: &str, text| ManifestFile::new(format!("{MANIFEST_DIRECTORY}/{name}"), text);
-    let stand_in = |name: &str, flags| file(&format!("{name}.yaml"), render_stand_in(name, flags));
+    let stand_in =
+        |name: &str, flags| file(&format!("{name}.yaml"), render_stub_manifest(name, flags));
     let mut state = Kubelet::default();
     state.manifests = vec![
         // The kubelet's package installs this file, so that the directory exists without any manifest.
@@ -57,7 +58,7 @@ pub(crate) fn initial_state(world: &World, machine: NodeId, release: &Release) -
 }
 
 /// Renders a short manifest for a control plane component that isn't simulated. Restore procedures move these files.
-fn render_stand_in(name: &str, flags: &str) -> String {
+fn render_stub_manifest(name: &str, flags: &str) -> String {
     format!(
         "\
 # Quorum doesn't simulate {name}. This manifest is abridged, and its flags have no effect.

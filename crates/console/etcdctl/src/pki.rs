@@ -54,7 +54,7 @@ pub(crate) fn load_key_pair(cert: &str, key: &str, read: ReadPem) -> Result<Opti
     if cert.is_empty() {
         return Ok(None);
     }
-    let why = match (read(cert)?, read(key)?) {
+    let message = match (read(cert)?, read(key)?) {
         (None, _) => "failed to find any PEM data in certificate input",
         (Some(cert), _) if cert.is_key => {
             "failed to find certificate PEM data in certificate input, but did find a private key; PEM inputs may have been switched"
@@ -66,7 +66,7 @@ pub(crate) fn load_key_pair(cert: &str, key: &str, read: ReadPem) -> Result<Opti
         (Some(cert), Some(key)) if cert.stem == key.stem => return Ok(Some(cert)),
         _ => "private key does not match public key",
     };
-    Err(format!("tls: {why}"))
+    Err(format!("tls: {message}"))
 }
 
 /// Loads the CA file at `path`, which may be empty, and returns whether it is etcd's CA.

@@ -71,9 +71,9 @@ impl Printer {
                 CallResponseBody::Snapshot(bytes),
                 Subcommand::SnapshotSave { path, rename_error },
             ) => {
-                if let Some(why) = rename_error {
+                if let Some(reason) = rename_error {
                     let message = format!(
-                        "could not rename {path}.part to {path} (rename {path}.part {path}: {why})"
+                        "could not rename {path}.part to {path} (rename {path}.part {path}: {reason})"
                     );
                     return fail(exit::INTERRUPTED, message);
                 }

@@ -41,7 +41,7 @@ pub(crate) fn restore(call: &mut Invocation) -> Result<NextStep, StopReason> {
         "" => format!("{name}.etcd"),
         directory => directory.trim_end_matches('/').to_owned(),
     };
-    check_initial_cluster(call, &name).or_else(|why| fail(exit::ERROR, why))?;
+    check_initial_cluster(call, &name).or_else(|reason| fail(exit::ERROR, reason))?;
     if call.env.path_exists(&data_dir) && !call.env.is_empty_directory(&data_dir) {
         let quoted = go::quote(data_dir.as_bytes());
         let message = format!("data-dir {quoted} not empty or could not be read");
@@ -68,8 +68,8 @@ pub(crate) fn restore(call: &mut Invocation) -> Result<NextStep, StopReason> {
     if !file.has_checksum && !call.flag_bool("skip-hash-check") {
         // etcd leaves a data directory with an empty store behind.
         restore.snapshot = Bytes::new();
-        let why = "snapshot missing hash but --skip-hash-check=false".to_owned();
-        stop = StopReason::Fail(exit::ERROR, why);
+        let reason = "snapshot missing hash but --skip-hash-check=false".to_owned();
+        stop = StopReason::Fail(exit::ERROR, reason);
     }
     Ok(NextStep::ModifyDataDir(DataChange::Restore(restore), stop))
 }

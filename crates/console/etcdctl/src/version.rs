@@ -308,7 +308,7 @@ impl Release {
     }
 
     /// Returns whether this release has a command or flag that some release has, such as `etcdutl hashkv`.
-    pub fn has(&self, item: &str) -> bool {
+    pub fn has_command_or_flag(&self, item: &str) -> bool {
         let mut later = RELEASES.iter().filter(|other| other.version > self.version);
         let is_added_later = later.any(|later| later.added.contains(&item));
         !is_added_later && self.removals().all(|(removed, _)| *removed != item)

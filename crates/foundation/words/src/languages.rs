@@ -71,7 +71,7 @@ impl Language {
     }
 
     /// Returns the best match for a BCP 47 tag. Falls back to the primary subtag, so `pt-PT` matches `pt-BR`.
-    pub fn of_tag(tag: &str) -> Option<Language> {
+    pub fn from_tag(tag: &str) -> Option<Language> {
         let primary = |tag: &str| {
             tag.split('-')
                 .next()
@@ -91,9 +91,9 @@ mod tests {
 
     #[test]
     fn browser_tags_map_to_languages() {
-        assert_eq!(Language::of_tag("pt"), Some(Language::Portuguese));
-        assert_eq!(Language::of_tag("en-GB"), Some(Language::English));
-        assert_eq!(Language::of_tag("de"), None);
-        assert_eq!(Language::of_tag(""), None);
+        assert_eq!(Language::from_tag("pt"), Some(Language::Portuguese));
+        assert_eq!(Language::from_tag("en-GB"), Some(Language::English));
+        assert_eq!(Language::from_tag("de"), None);
+        assert_eq!(Language::from_tag(""), None);
     }
 }

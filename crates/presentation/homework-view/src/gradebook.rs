@@ -59,7 +59,7 @@ enum LessonStatus {
 
 impl TaskGrade {
     pub fn is_goal_met(&self) -> bool {
-        matches!(self, TaskGrade::Graded(grade, _) if grade.is_reached)
+        matches!(self, TaskGrade::Graded(grade, _) if grade.is_solved)
     }
 
     fn new(homework: &Homework, step: usize, lesson: &Lesson) -> TaskGrade {
@@ -67,7 +67,7 @@ impl TaskGrade {
             let grade = submission.grade(lesson)?;
             let run = &submission.run;
             let actions = run.branches.iter().flat_map(|branch| &branch.actions);
-            let first = actions.rev().take(grade.actions).last();
+            let first = actions.rev().take(grade.action_count).last();
             let acted = first.map_or(run.playhead.time, |action| action.time);
             let start = SimTime(acted.0.saturating_sub(PLAYBACK_LEAD_IN_US));
             Ok(TaskGrade::Graded(grade, start))
@@ -91,7 +91,7 @@ impl Gradebook {
             let graded = cached.unwrap_or_else(|| self.parse_link(&link));
             self.homework_by_link.insert(link, graded);
         }
-        let mut wanted = Vec::new();
+        let mut lessons_to_load = Vec::new();
         let lessons = self
             .homework_by_link
             .iter()
@@ -103,10 +103,10 @@ impl Gradebook {
             if !self.lesson_statuses.contains_key(&name) {
                 self.lesson_statuses
                     .insert(name.clone(), LessonStatus::Loading);
-                wanted.push(name);
+                lessons_to_load.push(name);
             }
         }
-        wanted
+        lessons_to_load
     }
 
     /// Returns the index of the assignment that a link is for, once that is known. A damaged link may still name its lesson.

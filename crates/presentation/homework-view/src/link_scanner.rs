@@ -42,8 +42,8 @@ fn unescape_links(line: &str) -> String {
 
 /// Returns `text` up to the first character that can't occur in a link, without the full stop that may end a sentence.
 fn take_link_chars(text: &str) -> &str {
-    let is_foreign = |c: char| !c.is_alphanumeric() && !"-_.%&=".contains(c);
-    let end = text.find(is_foreign).unwrap_or(text.len());
+    let is_non_link_char = |c: char| !c.is_alphanumeric() && !"-_.%&=".contains(c);
+    let end = text.find(is_non_link_char).unwrap_or(text.len());
     text[..end].trim_end_matches('.')
 }
 

@@ -182,13 +182,13 @@ fn has_header_row(rows: &[&[String]]) -> bool {
     let [first, second, ..] = rows else {
         return false;
     };
-    let is_unlike = |(above, below): (&String, &String)| {
+    let differs_in_kind = |(above, below): (&String, &String)| {
         let lacks = |is: fn(&str) -> bool| is(below) && !is(above) && !above.is_empty();
         lacks(is_timestamp) || lacks(is_email)
     };
     first.iter().all(|cell| find_links(cell).is_empty())
         && (first.iter().any(|cell| is_student_heading(cell))
-            || first.iter().zip(*second).any(is_unlike))
+            || first.iter().zip(*second).any(differs_in_kind))
 }
 
 fn is_student_heading(heading: &str) -> bool {
@@ -259,8 +259,13 @@ fn name_columns(headings: Option<&[String]>, rows: &[&[String]]) -> Vec<usize> {
         };
         let author = Homework::student_in_link(&link);
         for (cell, (agrees, has_words)) in row.iter().zip(&mut scores) {
-            let could_be = cell.contains(char::is_alphabetic) && lowercase_words(cell).len() <= 6;
-            if could_be && !is_email(cell) && !is_timestamp(cell) && find_links(cell).is_empty() {
+            let could_be_name =
+                cell.contains(char::is_alphabetic) && lowercase_words(cell).len() <= 6;
+            if could_be_name
+                && !is_email(cell)
+                && !is_timestamp(cell)
+                && find_links(cell).is_empty()
+            {
                 (*agrees, *has_words) = (*agrees + usize::from(names_overlap(cell, &author)), true);
             }
         }

@@ -5,7 +5,7 @@ use super::gradebook::{Gradebook, SubmittedHomework, TaskGrade};
 use super::responses::{FormResponse, lowercase_words, names_overlap};
 use super::students::{Student, group_by_student};
 use quorum_lessons::{Homework, SubmissionError};
-use quorum_view::wording::Wording;
+use quorum_view::wording::ToLocalizedString;
 use quorum_words::tr;
 use std::collections::BTreeMap;
 
@@ -41,7 +41,7 @@ pub struct StudentRow {
     pub cells: Vec<Cell>,
     /// Text that fits no column: written answers that the lesson doesn't ask for, answers that a later submission
     /// replaced, and extra form fields.
-    pub other: Vec<String>,
+    pub other_text: Vec<String>,
 }
 
 /// One student's submission for one lesson step.
@@ -49,7 +49,7 @@ pub struct StudentRow {
 pub struct Cell {
     /// Whether the student has a graded submission for the lesson. Distinguishes a skipped task from a missing or
     /// ungraded submission, since `run` is `None` in both cases.
-    pub is_known: bool,
+    pub has_graded_submission: bool,
     /// The submitted simulation run, encoded as base64url, and its grade.
     pub run: Option<(String, TaskGrade)>,
     pub explanation: String,
@@ -58,34 +58,34 @@ pub struct Cell {
 }
 
 /// Builds one grade table for each lesson. The table with the most students comes first.
-pub fn build_grade_tables(book: &Gradebook) -> Vec<GradeTable> {
-    let students = group_by_student(&book.responses);
+pub fn build_grade_tables(gradebook: &Gradebook) -> Vec<GradeTable> {
+    let students = group_by_student(&gradebook.responses);
     let has = |student: &Student, index: usize| {
         student
             .responses
             .iter()
-            .any(|it| is_for(book, it, Some(index)))
+            .any(|it| has_link_for_assignment(gradebook, it, Some(index)))
     };
     let count = |index: usize| students.iter().filter(|rows| has(rows, index)).count();
-    let assignments = 0..book.assignments.len();
+    let assignments = 0..gradebook.assignments.len();
     let mut indices: Vec<usize> = assignments.filter(|index| count(*index) > 0).collect();
     let positions = (0..indices.len()).rev();
-    if let Some(most) = positions.max_by_key(|at| count(indices[*at])) {
-        indices[..=most].rotate_right(1);
+    if let Some(most_common) = positions.max_by_key(|at| count(indices[*at])) {
+        indices[..=most_common].rotate_right(1);
     }
     if indices.is_empty() && !students.is_empty() {
-        let row = |student: &Student| student_row(book, student, None);
+        let row = |student: &Student| student_row(gradebook, student, None);
         return vec![GradeTable {
             rows: students.iter().map(row).collect(),
             ..GradeTable::default()
         }];
     }
     let table = |(number, index): (usize, &usize)| {
-        let Assignment { lesson, columns } = &book.assignments[*index];
+        let Assignment { lesson, columns } = &gradebook.assignments[*index];
         let (present, absent): (Vec<_>, Vec<_>) = students
             .iter()
             .partition(|student| number == 0 || has(student, *index));
-        let row = |student: &&Student| student_row(book, student, Some(*index));
+        let row = |student: &&Student| student_row(gradebook, student, Some(*index));
         let mut rows: Vec<StudentRow> = present.iter().map(row).collect();
         (0..columns.len()).for_each(|column| flag_duplicates(&mut rows, column));
         GradeTable {
@@ -102,11 +102,15 @@ pub fn build_grade_tables(book: &Gradebook) -> Vec<GradeTable> {
 }
 
 /// Returns whether `response` has a link for the assignment at `index`, or for no known one if that is `None`.
-fn is_for(book: &Gradebook, response: &FormResponse, index: Option<usize>) -> bool {
+fn has_link_for_assignment(
+    gradebook: &Gradebook,
+    response: &FormResponse,
+    index: Option<usize>,
+) -> bool {
     response
         .links
         .iter()
-        .any(|link| book.assignment_of(link) == index)
+        .any(|link| gradebook.assignment_of(link) == index)
 }
 
 fn display_name(response: &FormResponse) -> String {
@@ -117,34 +121,36 @@ fn display_name(response: &FormResponse) -> String {
 }
 
 fn link_parse_results<'a>(
-    book: &'a Gradebook,
+    gradebook: &'a Gradebook,
     student: &'a [&FormResponse],
 ) -> impl Iterator<Item = &'a Result<SubmittedHomework, SubmissionError>> {
     let links = student.iter().flat_map(|response| &response.links);
-    links.filter_map(|link| book.homework_by_link.get(link))
+    links.filter_map(|link| gradebook.homework_by_link.get(link))
 }
 
 fn valid_submissions<'a>(
-    book: &'a Gradebook,
+    gradebook: &'a Gradebook,
     student: &'a [&FormResponse],
 ) -> impl Iterator<Item = &'a SubmittedHomework> {
-    link_parse_results(book, student).flatten()
+    link_parse_results(gradebook, student).flatten()
 }
 
 /// Builds a student's row for the assignment at `index`. If the student submitted several times, each step shows the
 /// latest written explanation and the latest simulation run, preferring runs that meet the goal.
-fn student_row(book: &Gradebook, student: &Student, index: Option<usize>) -> StudentRow {
+fn student_row(gradebook: &Gradebook, student: &Student, index: Option<usize>) -> StudentRow {
     let (has_ambiguous_order, all_responses) = (student.has_ambiguous_order, &student.responses);
     // The responses for other lessons have their own tables.
     let is_relevant = |it: &&FormResponse| {
-        it.links.is_empty() || is_for(book, it, index) || is_for(book, it, None)
+        it.links.is_empty()
+            || has_link_for_assignment(gradebook, it, index)
+            || has_link_for_assignment(gradebook, it, None)
     };
     let student: &[&FormResponse] = &all_responses
         .iter()
         .copied()
         .filter(is_relevant)
         .collect::<Vec<_>>();
-    let graded: Vec<&SubmittedHomework> = valid_submissions(book, student)
+    let graded: Vec<&SubmittedHomework> = valid_submissions(gradebook, student)
         .filter(|work| index.is_some() && work.assignment_index == index)
         .collect();
     let (mut all, mut earlier) = (Homework::default(), Vec::new());
@@ -162,14 +168,14 @@ fn student_row(book: &Gradebook, student: &Student, index: Option<usize>) -> Stu
             }
         }
     }
-    let assignment = index.map(|index| &book.assignments[index]);
+    let assignment = index.map(|index| &gradebook.assignments[index]);
     let is_done = |step: usize| meets_goal(runs.get(&step));
     let missing = assignment
         .filter(|_| !graded.is_empty())
         .map(|assignment| assignment.missing_parts(&all, is_done));
     let explanation = |step: usize| all.explanation(Some(step)).unwrap_or_default();
     let cell = |column: &Column| Cell {
-        is_known: !graded.is_empty(),
+        has_graded_submission: !graded.is_empty(),
         run: runs.get(&column.step).cloned(),
         explanation: explanation(column.step).to_owned(),
         remarks: Vec::new(),
@@ -178,11 +184,11 @@ fn student_row(book: &Gradebook, student: &Student, index: Option<usize>) -> Stu
     // The lesson may have changed since the submission, so also show explanations that have no column.
     let has_column = |step: &Option<usize>| columns.iter().any(|column| Some(column.step) == *step);
     let explanations = all.explanations.iter();
-    let unasked = explanations.filter_map(|(step, text)| (!has_column(step)).then_some(text));
+    let unrequested = explanations.filter_map(|(step, text)| (!has_column(step)).then_some(text));
     let last = all_responses[all_responses.len() - 1];
-    let handed_in = student
+    let submitted = student
         .iter()
-        .rfind(|it| is_for(book, it, index))
+        .rfind(|it| has_link_for_assignment(gradebook, it, index))
         .or(student.last());
     let ids = last
         .ids
@@ -190,11 +196,11 @@ fn student_row(book: &Gradebook, student: &Student, index: Option<usize>) -> Stu
         .map(|(heading, id)| format!("{heading} {id}").trim().to_owned());
     let details = ids
         .chain([last.email.clone()])
-        .chain(handed_in.map(|it| it.timestamp.clone()));
+        .chain(submitted.map(|it| it.timestamp.clone()));
     let details = details.filter(|detail| !detail.is_empty() && *detail != last.name);
     let other_cells = student.last().into_iter().flat_map(|it| &it.other_cells);
-    let other = unasked.chain(&earlier).chain(other_cells);
-    let mut remarks = link_remarks(book, &last.name, student, index);
+    let other = unrequested.chain(&earlier).chain(other_cells);
+    let mut remarks = link_remarks(gradebook, &last.name, student, index);
     if graded.len() > 1 {
         remarks.push(tr!("proofs.several", n = graded.len()));
         remarks.extend(has_ambiguous_order.then(|| tr!("proofs.unknown-order").to_owned()));
@@ -204,12 +210,12 @@ fn student_row(book: &Gradebook, student: &Student, index: Option<usize>) -> Stu
         details: details.collect(),
         is_finished: missing.as_ref().is_some_and(Vec::is_empty),
         status: missing.map_or_else(
-            || no_result_reason(book, student, student.len() < all_responses.len()).to_owned(),
+            || no_result_reason(gradebook, student, student.len() < all_responses.len()).to_owned(),
             |missing| completion_text(&missing),
         ),
         remarks,
         cells: columns.iter().map(cell).collect(),
-        other: other.cloned().collect(),
+        other_text: other.cloned().collect(),
     }
 }
 
@@ -219,13 +225,13 @@ fn meets_goal(run: Option<&(String, TaskGrade)>) -> bool {
 
 /// Returns the text that explains why a student has no grade in a table.
 fn no_result_reason(
-    book: &Gradebook,
+    gradebook: &Gradebook,
     student: &[&FormResponse],
     has_other_responses: bool,
 ) -> &'static str {
     let is_open = |work: &SubmittedHomework| work.assignment_index.is_none() && !work.needs_lesson;
-    match link_parse_results(book, student).last() {
-        _ if valid_submissions(book, student).any(is_open) => tr!("proofs.plays"),
+    match link_parse_results(gradebook, student).last() {
+        _ if valid_submissions(gradebook, student).any(is_open) => tr!("proofs.plays"),
         None if has_other_responses => tr!("proofs.other-lesson"),
         None => tr!("proofs.no-proof"),
         Some(Ok(work)) if !work.needs_lesson => tr!("proofs.other-lesson"),
@@ -235,7 +241,7 @@ fn no_result_reason(
 
 /// Returns the warnings about a student's links, except those for another assignment than the one at `index`.
 fn link_remarks(
-    book: &Gradebook,
+    gradebook: &Gradebook,
     name: &str,
     student: &[&FormResponse],
     index: Option<usize>,
@@ -250,9 +256,9 @@ fn link_remarks(
         }
     };
     let links = student.iter().flat_map(|response| &response.links);
-    let links = links.filter(|link| [index, None].contains(&book.assignment_of(link)));
+    let links = links.filter(|link| [index, None].contains(&gradebook.assignment_of(link)));
     let mut remarks: Vec<String> = links
-        .filter_map(|link| remark(book.homework_by_link.get(link)?))
+        .filter_map(|link| remark(gradebook.homework_by_link.get(link)?))
         .collect();
     remarks.dedup();
     remarks
@@ -337,7 +343,7 @@ impl Cell {
     /// Returns a short label for the grade, such as "goal met". It is empty if the student has no graded submission.
     pub fn grade_label(&self) -> &'static str {
         match &self.run {
-            None if !self.is_known => "",
+            None if !self.has_graded_submission => "",
             None => tr!("proofs.not-done"),
             Some((_, TaskGrade::Ungradable(_))) => tr!("proofs.unclear"),
             Some((_, grade)) if grade.is_goal_met() => tr!("proofs.reached"),

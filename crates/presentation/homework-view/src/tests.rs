@@ -215,7 +215,10 @@ fn parses_csv_and_tsv_form_exports() {
         ana.details,
         ["a@example.org", "2026/12/22 10:01:07 AM GMT-3"]
     );
-    assert_eq!(ana.other, ["Name the member that leads: infra2,\nI think"]);
+    assert_eq!(
+        ana.other_text,
+        ["Name the member that leads: infra2,\nI think"]
+    );
 }
 
 #[test]
@@ -293,7 +296,10 @@ fn resubmission_keeps_earlier_explanation() {
         ["Because.", "Because. Really.", "No idea."].map(|why| link(&homework("Ana", 0, why)));
     let row = &table(&all.join("\n")).rows[0];
     assert_eq!(row.cells[1].explanation, "No idea.");
-    assert_eq!(row.other, ["In an earlier submission: Because. Really."]);
+    assert_eq!(
+        row.other_text,
+        ["In an earlier submission: Because. Really."]
+    );
 }
 
 #[test]
@@ -452,7 +458,7 @@ fn latest_explanation_counts_whatever_the_order_of_the_input() {
             let row = &table(&text).rows[0];
             assert_eq!(row.cells[1].explanation, "Corrected.", "{text}");
             assert_eq!(
-                (&row.other[..], row.remarks.len()),
+                (&row.other_text[..], row.remarks.len()),
                 (&["In an earlier submission: Withdrawn.".to_owned()][..], 1)
             );
         }

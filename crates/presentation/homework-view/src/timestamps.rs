@@ -41,8 +41,8 @@ pub(super) fn parse_serial(cell: &str) -> Option<DateTime> {
         .parse()
         .ok()
         .filter(|it| DAYS_FROM_2009_TO_2119.contains(it))?;
-    let millionths = format!("{fraction:0<6.6}").parse().ok()?;
-    Some([0, 0, days, 0, 0, millionths])
+    let micros = format!("{fraction:0<6.6}").parse().ok()?;
+    Some([0, 0, days, 0, 0, micros])
 }
 
 fn parse(cell: &str, is_day_first: bool) -> Option<DateTime> {

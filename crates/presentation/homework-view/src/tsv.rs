@@ -2,7 +2,7 @@
 
 use super::gradebook::TaskGrade;
 use super::table::{GradeTable, StudentRow};
-use quorum_view::wording::Wording;
+use quorum_view::wording::ToLocalizedString;
 use quorum_words::tr;
 
 /// Formats the grade table as TSV with a header row. Students who submitted nothing for the lesson come last.
@@ -34,10 +34,10 @@ pub fn to_tsv(table: &GradeTable) -> String {
 fn row_cells(table: &GradeTable, row: &StudentRow) -> Vec<String> {
     let mut cells = vec![row.name.clone(), row.status.clone()];
     let mut remarks = row.remarks.clone();
-    let mut other = [&row.details[..], &row.other[..]].concat();
+    let mut other = [&row.details[..], &row.other_text[..]].concat();
     for (column, cell) in table.columns.iter().zip(&row.cells) {
         let (actions, error) = match &cell.run {
-            Some((_, TaskGrade::Graded(grade, _))) => (grade.actions.to_string(), None),
+            Some((_, TaskGrade::Graded(grade, _))) => (grade.action_count.to_string(), None),
             Some((_, TaskGrade::Ungradable(error))) => (String::new(), Some(error.localize())),
             None => (String::new(), None),
         };

@@ -36,12 +36,12 @@ pub(super) fn tick_times(
 
 /// Returns the x position, in pixels, and the text of each label below the timeline.
 pub(super) fn tick_labels(
-    drawn: &IncidentViewModel,
+    model: &IncidentViewModel,
     window: Window,
     width: u32,
 ) -> Vec<(u32, String)> {
     let (ticks, digits) = tick_times(window.from, window.to(), width.into());
-    let label = |time| stamp::format_time(drawn.timestamp(time), digits);
+    let label = |time| stamp::format_time(model.timestamp(time), digits);
     let labels = ticks.map(|time| (window.x_at(time, width), label(time)));
     labels.collect()
 }

@@ -11,8 +11,8 @@ use quorum_raft::{Index, NodeId, Term};
 use quorum_sim::{FlightId, SimTime};
 use quorum_view::flights::flight_view;
 use quorum_view::{
-    BallotView, FlightView, Frame, LinkView, LogMatrix, LossView, MachineView, MemberView,
-    RoleView, TextSpan, Vitals,
+    BallotView, ClusterHealth, Frame, InFlightMessageView, LinkView, LogMatrix, LostMessageView,
+    MachineView, MemberView, RoleView, TextSpan,
 };
 use quorum_words::tr;
 use std::collections::BTreeSet;
@@ -24,46 +24,46 @@ const LOST_MESSAGE_VISIBLE_US: i64 = 3_000;
 /// The maximum age of a vote message that counts as part of the current election.
 const ELECTION_WINDOW_US: i64 = 200_000;
 
-pub fn frame(drawn: &IncidentViewModel, now: SimTime) -> Frame {
-    let at = drawn.timestamp(now);
-    let incident = &drawn.incident;
+pub fn frame(model: &IncidentViewModel, now: SimTime) -> Frame {
+    let at = model.timestamp(now);
+    let incident = &model.incident;
     let ids: Vec<NodeId> = (0..incident.members.len()).map(member_id).collect();
-    let names = drawn.names().abbreviate_all(&ids, MAX_NAME_CHARS);
-    let view = |(index, name)| member_view(drawn, index, name, at);
+    let names = model.names().abbreviate_all(&ids, MAX_NAME_CHARS);
+    let view = |(index, name)| member_view(model, index, name, at);
     let members: Vec<MemberView> = names.into_iter().enumerate().map(view).collect();
     let leader = members
         .iter()
         .filter(|member| member.role == RoleView::Leader)
         .max_by_key(|member| member.term);
-    let cut = cut_links(drawn, at);
+    let cut = cut_links(model, at);
     let is_running = |view: &&MemberView| view.role != RoleView::Crashed && !view.machine.paused;
     let running = members.iter().filter(is_running).count();
-    let groups = connected_groups(&members, &cut);
-    let known_voters = Some(incident.voters).filter(|count| *count > 0);
+    let partition_groups = connected_groups(&members, &cut);
+    let known_voters = Some(incident.max_voters).filter(|count| *count > 0);
     let voters = known_voters.unwrap_or(members.len());
     let term = members.iter().map(|member| member.term).max();
-    let largest = groups.iter().map(Vec::len).max().unwrap_or(0);
-    let (messages, losses) = flights_and_losses(drawn, at);
+    let largest = partition_groups.iter().map(Vec::len).max().unwrap_or(0);
+    let (messages_in_flight, lost_messages) = flights_and_losses(model, at);
     Frame {
         replication: quorum_view::replication::ReplicationView::from_incident(&members),
-        sides: groups.clone(),
+        partition_sides: partition_groups.clone(),
         time: now,
-        step: now.0,
-        vitals: Vitals {
+        event_count: now.0,
+        health: ClusterHealth {
             term: term.unwrap_or_default(),
             leader: leader.map(|leader| leader.id),
             quorum: voters / 2 + 1,
             voters,
             reachable: running.min(largest),
-            ..Vitals::default()
+            ..ClusterHealth::default()
         },
-        names: drawn.names(),
+        names: model.names(),
         members,
-        links: link_views(&cut),
-        groups,
-        messages,
-        losses,
-        status_line: vec![TextSpan::Text(status_text(drawn, at))],
+        faulty_links: link_views(&cut),
+        partition_groups,
+        messages_in_flight,
+        lost_messages,
+        status_line: vec![TextSpan::Text(status_text(model, at))],
         log: LogMatrix {
             first: Index(1),
             ..LogMatrix::default()
@@ -73,17 +73,17 @@ pub fn frame(drawn: &IncidentViewModel, now: SimTime) -> Frame {
 }
 
 fn state_interval_at(
-    drawn: &IncidentViewModel,
+    model: &IncidentViewModel,
     index: usize,
     at: Timestamp,
 ) -> Option<&StateInterval> {
-    let intervals = &drawn.incident.lanes[index];
+    let intervals = &model.incident.state_timelines[index];
     let after = intervals.partition_point(|interval| interval.from <= at);
     intervals[..after].last()
 }
 
-fn member_view(drawn: &IncidentViewModel, index: usize, name: String, at: Timestamp) -> MemberView {
-    let interval = state_interval_at(drawn, index, at).copied();
+fn member_view(model: &IncidentViewModel, index: usize, name: String, at: Timestamp) -> MemberView {
+    let interval = state_interval_at(model, index, at).copied();
     let state = match interval {
         // A log may start in the middle of a term. The member's role is unknown until a line names the term.
         Some(interval) if (interval.state, interval.term) != (MemberState::Follower, 0) => {
@@ -98,7 +98,7 @@ fn member_view(drawn: &IncidentViewModel, index: usize, name: String, at: Timest
         MemberState::Leader => RoleView::Leader,
         MemberState::Down => RoleView::Crashed,
     };
-    let note = match (state, is_inferred) {
+    let status_label = match (state, is_inferred) {
         (MemberState::Unknown, _) => tr!("incident.note-unknown"),
         (MemberState::Paused, _) => tr!("incident.note-paused"),
         (MemberState::Down, true) => tr!("incident.note-ended"),
@@ -108,7 +108,7 @@ fn member_view(drawn: &IncidentViewModel, index: usize, name: String, at: Timest
         (MemberState::Candidate, false) => tr!("role.candidate"),
         (_, true) => tr!("incident.note-others"),
     };
-    let info = &drawn.incident.members[index];
+    let info = &model.incident.members[index];
     MemberView {
         id: member_id(index),
         name,
@@ -116,10 +116,10 @@ fn member_view(drawn: &IncidentViewModel, index: usize, name: String, at: Timest
         role,
         term: Term(interval.map_or(0, |interval| interval.term)),
         ballots: match role {
-            RoleView::Candidate => candidate_ballots(drawn, index, at),
+            RoleView::Candidate => candidate_ballots(model, index, at),
             _ => Vec::new(),
         },
-        note,
+        status_label,
         machine: MachineView {
             paused: state == MemberState::Paused,
             ..MachineView::default()
@@ -130,7 +130,7 @@ fn member_view(drawn: &IncidentViewModel, index: usize, name: String, at: Timest
 
 /// Returns the state of each member's vote in the latest election that `candidate` started before `at`.
 fn candidate_ballots(
-    drawn: &IncidentViewModel,
+    model: &IncidentViewModel,
     candidate: usize,
     at: Timestamp,
 ) -> Vec<(NodeId, BallotView)> {
@@ -138,7 +138,7 @@ fn candidate_ballots(
         if voter == candidate {
             return BallotView::Granted;
         }
-        let between = votes_between(drawn, at - ELECTION_WINDOW_US, at).map(|(_, vote)| vote);
+        let between = votes_between(model, at - ELECTION_WINDOW_US, at).map(|(_, vote)| vote);
         let between = between.filter(|vote| {
             (vote.from, vote.to) == (candidate, voter) || (vote.from, vote.to) == (voter, candidate)
         });
@@ -150,14 +150,14 @@ fn candidate_ballots(
             _ => BallotView::NotAsked,
         }
     };
-    let voters = 0..drawn.incident.members.len();
+    let voters = 0..model.incident.members.len();
     let ballots = voters.map(|voter| (member_id(voter), ballot(voter)));
     ballots.collect()
 }
 
 /// Returns the network links that are cut at time `at`, each in both directions.
-fn cut_links(drawn: &IncidentViewModel, at: Timestamp) -> BTreeSet<(NodeId, NodeId)> {
-    let findings = drawn.incident.findings.iter();
+fn cut_links(model: &IncidentViewModel, at: Timestamp) -> BTreeSet<(NodeId, NodeId)> {
+    let findings = model.incident.findings.iter();
     let cuts = findings.filter(|finding| matches!(finding.kind, FindingKind::Partitioned { .. }));
     let mut links = BTreeSet::new();
     for cut in cuts.filter(|cut| cut.from <= at && cut.until.is_none_or(|until| at < until)) {
@@ -188,7 +188,7 @@ fn link_views(cut: &BTreeSet<(NodeId, NodeId)>) -> Vec<LinkView> {
         from: Address::Member(from),
         to: Address::Member(to),
         cut: true,
-        refused: false,
+        is_tls_rejected: false,
         held: false,
         loss_ppm: 0,
         duplicate_ppm: 0,
@@ -200,23 +200,23 @@ fn link_views(cut: &BTreeSet<(NodeId, NodeId)>) -> Vec<LinkView> {
 
 /// Returns the vote messages in flight at time `at`, and the recently lost vote messages that are still displayed.
 fn flights_and_losses(
-    drawn: &IncidentViewModel,
+    model: &IncidentViewModel,
     at: Timestamp,
-) -> (Vec<FlightView>, Vec<LossView>) {
+) -> (Vec<InFlightMessageView>, Vec<LostMessageView>) {
     let (mut flights, mut losses) = (Vec::new(), Vec::new());
-    for (id, vote) in votes_between(drawn, at - MAX_VOTE_FLIGHT_US, at) {
+    for (id, vote) in votes_between(model, at - MAX_VOTE_FLIGHT_US, at) {
         let arrives = vote.arrived.unwrap_or(vote.sent + LOST_MESSAGE_VISIBLE_US);
         if arrives < at {
             continue;
         }
         let ends = [vote.from, vote.to].map(|index| Address::Member(member_id(index)));
-        let times = (drawn.sim_time(vote.sent), drawn.sim_time(arrives));
-        let flight = flight_view(FlightId(id as u64), ends.into(), times, vote_label(vote));
+        let times = (model.sim_time(vote.sent), model.sim_time(arrives));
+        let message = flight_view(FlightId(id as u64), ends.into(), times, vote_label(vote));
         match vote.arrived {
-            Some(_) => flights.push(flight),
-            None => losses.push(LossView {
-                at: flight.sent.after(LOST_MESSAGE_VISIBLE_US as u64 / 2),
-                flight,
+            Some(_) => flights.push(message),
+            None => losses.push(LostMessageView {
+                at: message.sent.after(LOST_MESSAGE_VISIBLE_US as u64 / 2),
+                message,
                 reason: tr!("incident.no-answer").to_owned(),
             }),
         }
@@ -226,30 +226,34 @@ fn flights_and_losses(
 
 /// Returns the status line for time `at`. It describes the most recent event: a member becoming leader or candidate, or
 /// the start of a problem diagnosed from the logs.
-fn status_text(drawn: &IncidentViewModel, at: Timestamp) -> String {
-    let incident = &drawn.incident;
+fn status_text(model: &IncidentViewModel, at: Timestamp) -> String {
+    let incident = &model.incident;
     let name = |index: usize| &incident.members[index].name;
     let with_time =
         |from: Timestamp, text: String| (from, format!("{}: {text}", stamp::format_time(from, 3)));
-    let tenures = incident
+    let leaderships = incident
         .leaderships
         .iter()
-        .filter(|tenure| tenure.from <= at);
-    let elected = tenures.map(|tenure| {
-        let (member, term) = (name(tenure.leader), tenure.term);
-        let text = match (tenure.elected, term) {
+        .filter(|leadership| leadership.from <= at);
+    let elected = leaderships.map(|leadership| {
+        let (member, term) = (name(leadership.leader), leadership.term);
+        let text = match (leadership.is_election_logged, term) {
             (true, _) => tr!("time.elected", member = member, term = term),
             (false, 0) => tr!("question.leads", who = member),
             (false, _) => tr!("stage.leads", member = member, term = term),
         };
-        with_time(tenure.from, text)
+        with_time(leadership.from, text)
     });
-    let campaigns = incident.lanes.iter().enumerate().filter_map(|(index, _)| {
-        let interval = state_interval_at(drawn, index, at)
-            .filter(|interval| interval.state == MemberState::Candidate)?;
-        let text = tr!("incident.campaigns", who = name(index));
-        Some(with_time(interval.from, text))
-    });
+    let campaigns = incident
+        .state_timelines
+        .iter()
+        .enumerate()
+        .filter_map(|(index, _)| {
+            let interval = state_interval_at(model, index, at)
+                .filter(|interval| interval.state == MemberState::Candidate)?;
+            let text = tr!("incident.campaigns", who = name(index));
+            Some(with_time(interval.from, text))
+        });
     let summary = sentences::describe_findings(incident);
     let started = incident.findings.iter().zip(summary);
     // An ordinary start is no event, but one with `--force-new-cluster` is.

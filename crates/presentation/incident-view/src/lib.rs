@@ -18,7 +18,7 @@ pub use axis::format_datetime;
 pub use incident_frame::frame;
 pub use scene::{IncidentPlayback, IncidentScene};
 pub use script::{replay, script};
-pub use sequence::sequence;
+pub use sequence::sequence_diagram;
 pub use speed::AdaptiveSpeed;
 
 use quorum_base::SharedSort;
@@ -50,13 +50,13 @@ pub fn member_id(index: usize) -> NodeId {
 impl IncidentViewModel {
     pub fn new(incident: Incident) -> IncidentViewModel {
         const DAY_US: i64 = 86_400 * SECOND;
-        let mut drawn = IncidentViewModel {
+        let mut model = IncidentViewModel {
             midnight: incident.span.0.div_euclid(DAY_US) * DAY_US,
             incident,
             summary: RunSummary::default(),
         };
-        drawn.summary = drawn.build_run_summary();
-        drawn
+        model.summary = model.build_run_summary();
+        model
     }
 
     /// Converts a log timestamp to a time on the timeline.
@@ -96,7 +96,7 @@ impl IncidentViewModel {
     fn inferred_pixel_ranges(&self, window: Window, width: u32) -> Vec<(NodeId, u32, u32)> {
         let x_at = |at: Timestamp| window.x_at(self.sim_time(at), width);
         let mut inferred = Vec::new();
-        for (lane, intervals) in self.incident.lanes.iter().enumerate() {
+        for (lane, intervals) in self.incident.state_timelines.iter().enumerate() {
             for (index, interval) in intervals.iter().enumerate() {
                 let from = x_at(interval.from);
                 let next = intervals.get(index + 1);
@@ -117,7 +117,7 @@ impl IncidentViewModel {
     fn build_run_summary(&self) -> RunSummary {
         let incident = &self.incident;
         let (mut lanes, mut markers, mut absences) = (Vec::new(), Vec::new(), Vec::new());
-        for (index, intervals) in incident.lanes.iter().enumerate() {
+        for (index, intervals) in incident.state_timelines.iter().enumerate() {
             let member = member_id(index);
             let mut lane = Vec::new();
             let mut was_down = false;
@@ -151,10 +151,13 @@ impl IncidentViewModel {
                 stretches: lane,
             });
         }
-        let elected = incident.leaderships.iter().filter(|tenure| tenure.elected);
-        markers.extend(elected.map(|tenure| Marker {
-            at: self.timeline_position(tenure.from),
-            what: MarkerKind::Elected(member_id(tenure.leader), Term(tenure.term)),
+        let elected = incident
+            .leaderships
+            .iter()
+            .filter(|leadership| leadership.is_election_logged);
+        markers.extend(elected.map(|leadership| Marker {
+            at: self.timeline_position(leadership.from),
+            what: MarkerKind::Elected(member_id(leadership.leader), Term(leadership.term)),
         }));
         markers.shared_sort_by_key(|marker| marker.at);
         let findings = incident.findings.iter();

@@ -1,6 +1,8 @@
 //! Implements `Scene` for an incident, so that the timeline and the playback controls work on real etcd logs.
 
-use super::{AdaptiveSpeed, IncidentViewModel, axis, frame, sequence, sim_time_to_position};
+use super::{
+    AdaptiveSpeed, IncidentViewModel, axis, frame, sequence_diagram, sim_time_to_position,
+};
 use quorum_incident::stamp::Timestamp;
 use quorum_sim::SimTime;
 use quorum_timeline::{MarkerKind, Position, RunSummary, StepFilter};
@@ -13,30 +15,30 @@ use std::rc::Rc;
 /// The playback state of an incident read from etcd logs: the incident, the current time and the playback speed.
 #[derive(Clone, Debug, Default)]
 pub struct IncidentScene {
-    pub drawn: Rc<IncidentViewModel>,
+    pub model: Rc<IncidentViewModel>,
     speed: AdaptiveSpeed,
     now: SimTime,
 }
 
 impl IncidentScene {
     /// Creates a scene with the playhead at the incident's most severe finding.
-    pub fn new(drawn: Rc<IncidentViewModel>) -> IncidentScene {
-        let worst = drawn.incident.findings.first();
-        let from = worst.map_or(drawn.incident.span.0, |worst| worst.from);
+    pub fn new(model: Rc<IncidentViewModel>) -> IncidentScene {
+        let most_severe = model.incident.findings.first();
+        let from = most_severe.map_or(model.incident.span.0, |most_severe| most_severe.from);
         IncidentScene {
-            speed: AdaptiveSpeed::new(&drawn),
-            now: drawn.sim_time(from),
-            drawn,
+            speed: AdaptiveSpeed::new(&model),
+            now: model.sim_time(from),
+            model,
         }
     }
 }
 
 /// Playback of an incident. The app holds it as a trait object, so that the implementation can be loaded lazily.
 pub trait IncidentPlayback: Scene {
-    fn drawn(&self) -> &Rc<IncidentViewModel>;
+    fn model(&self) -> &Rc<IncidentViewModel>;
 
     /// Replaces the incident after its members were renamed. `drawn` must be identical to the old one apart from names.
-    fn set_drawn(&mut self, drawn: Rc<IncidentViewModel>);
+    fn set_model(&mut self, model: Rc<IncidentViewModel>);
 
     /// Lays out the sequence diagram of the incident's vote messages.
     fn sequence_diagram(&self, request: &DiagramOptions) -> Diagram;
@@ -49,17 +51,17 @@ pub trait IncidentPlayback: Scene {
 }
 
 impl IncidentPlayback for IncidentScene {
-    fn drawn(&self) -> &Rc<IncidentViewModel> {
-        &self.drawn
+    fn model(&self) -> &Rc<IncidentViewModel> {
+        &self.model
     }
 
-    fn set_drawn(&mut self, drawn: Rc<IncidentViewModel>) {
-        self.drawn = drawn;
+    fn set_model(&mut self, model: Rc<IncidentViewModel>) {
+        self.model = model;
     }
 
     fn sequence_diagram(&self, request: &DiagramOptions) -> Diagram {
-        let (view, size) = (request.view, request.size);
-        sequence(&self.drawn, view, size, self.now, request.member)
+        let (view, size) = (request.window, request.size);
+        sequence_diagram(&self.model, view, size, self.now, request.member)
     }
 
     fn speed(&self) -> (f64, SimTime) {
@@ -68,7 +70,7 @@ impl IncidentPlayback for IncidentScene {
 
     fn advance(&mut self, wall_us: u64, factor: f64) -> bool {
         self.seek(self.speed.advance(self.now, wall_us, factor));
-        self.now < self.drawn.span().1
+        self.now < self.model.span().1
     }
 }
 
@@ -78,15 +80,15 @@ impl Scene for IncidentScene {
     }
 
     fn end(&self) -> Position {
-        sim_time_to_position(self.drawn.span().1)
+        sim_time_to_position(self.model.span().1)
     }
 
     fn full_window(&self) -> Window {
-        self.drawn.full_window()
+        self.model.full_window()
     }
 
     fn seek(&mut self, to: SimTime) {
-        let (from, end) = self.drawn.span();
+        let (from, end) = self.model.span();
         self.now = to.clamp(from, end);
     }
 
@@ -102,20 +104,20 @@ impl Scene for IncidentScene {
     }
 
     fn frame(&self) -> Frame {
-        frame(&self.drawn, self.now)
+        frame(&self.model, self.now)
     }
 
     fn names(&self) -> Names {
-        self.drawn.names()
+        self.model.names()
     }
 
     fn summary(&self) -> &RunSummary {
-        &self.drawn.summary
+        &self.model.summary
     }
 
     fn add_timeline_details(&self, view: &mut TimelineView) {
-        view.axis = axis::tick_labels(&self.drawn, view.window, view.width);
-        view.inferred = self.drawn.inferred_pixel_ranges(view.window, view.width);
+        view.axis = axis::tick_labels(&self.model, view.window, view.width);
+        view.inferred = self.model.inferred_pixel_ranges(view.window, view.width);
     }
 
     fn max_span_us(&self) -> u64 {
@@ -126,15 +128,15 @@ impl Scene for IncidentScene {
     /// extends to the leader change that the problem caused or, if there was none, to the problem's end.
     fn initial_window(&self) -> Option<TimeWindow> {
         const MARGIN_US: Timestamp = 500_000;
-        let now = self.drawn.timestamp(self.now);
-        let findings = self.drawn.incident.findings.iter();
+        let now = self.model.timestamp(self.now);
+        let findings = self.model.incident.findings.iter();
         let finding = findings.min_by_key(|finding| (finding.from - now).abs())?;
-        let ends = [finding.change.map(|change| change.at), finding.until];
+        let ends = [finding.leader_change.map(|change| change.at), finding.until];
         let mut ends = ends.into_iter().flatten();
         let to = ends.find(|end| *end > finding.from).unwrap_or(finding.from);
         let span_us = (to - finding.from + 2 * MARGIN_US).unsigned_abs();
         Some(TimeWindow {
-            from: self.drawn.sim_time(finding.from - MARGIN_US).0 as i64,
+            from: self.model.sim_time(finding.from - MARGIN_US).0 as i64,
             span_us: span_us.min(self.max_span_us()),
         })
     }
@@ -150,6 +152,6 @@ impl Scene for IncidentScene {
     }
 
     fn format_time(&self, at: SimTime) -> String {
-        axis::format_datetime(self.drawn.timestamp(at))
+        axis::format_datetime(self.model.timestamp(at))
     }
 }

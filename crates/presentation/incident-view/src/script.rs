@@ -41,19 +41,19 @@ fn is_deposed_by_higher_term(finding: &Finding) -> bool {
 
 /// Returns a simulation script that reproduces the incident's most severe fault and other faults from around the same
 /// time. Ignores faults that can't be simulated. Returns `None` if no fault remains or the cluster is too large.
-pub fn script(drawn: &IncidentViewModel) -> Option<String> {
-    let incident = &drawn.incident;
+pub fn script(model: &IncidentViewModel) -> Option<String> {
+    let incident = &model.incident;
     let findings = reproducible_findings(incident);
     let first = findings.first()?.from;
     // Members that are added during the incident are not part of the initial cluster.
     let is_added = |finding: &&&Finding| finding.kind == FindingKind::Added;
     let added = findings.iter().filter(is_added).count();
-    let members = incident.members.len().max(incident.voters) - added;
+    let members = incident.members.len().max(incident.max_voters) - added;
     if members > MAX_MEMBERS {
         return None;
     }
     let (heartbeat, election) = (
-        incident.heartbeat / 1_000,
+        incident.heartbeat_us / 1_000,
         incident.election_timeout.0 / 1_000,
     );
     let was_deposed = incident.findings.iter().any(is_deposed_by_higher_term);
@@ -76,13 +76,15 @@ pub fn script(drawn: &IncidentViewModel) -> Option<String> {
     for finding in &findings {
         let at = (finding.from - first + LEAD_IN_US) / 1_000;
         // The simulation may have elected another leader, but the fault must hit the same one as in the logs.
-        let mut tenures = incident.leaderships.iter().rev();
-        let last = tenures.find(|tenure| tenure.from < finding.from - SECOND);
-        if let Some(tenure) = last.filter(|tenure| tenure.from > first && at - now > 1_000) {
+        let mut leaderships = incident.leaderships.iter().rev();
+        let last = leaderships.find(|leadership| leadership.from < finding.from - SECOND);
+        if let Some(leadership) =
+            last.filter(|leadership| leadership.from > first && at - now > 1_000)
+        {
             lines.push(format!("wait {}ms", at - now - 500));
             lines.push(format!(
                 "move-leader {}",
-                simulated_member_name(tenure.leader)
+                simulated_member_name(leadership.leader)
             ));
             lines.push("wait 400ms".to_owned());
             now = at - 100;
@@ -129,19 +131,19 @@ fn fault_statement(finding: &Finding, members: usize) -> Option<String> {
         FindingKind::Partitioned { others, .. } => {
             format!("cut {targets} <-> {}{suffix}", name_list(others))
         }
-        FindingKind::SlowDisk { longest, .. } => {
-            format!("disk sync {}ms {targets}{suffix}", longest / 1_000)
+        FindingKind::SlowDisk { longest_us, .. } => {
+            format!("disk sync {}ms {targets}{suffix}", longest_us / 1_000)
         }
         // Modelled as a slow disk on a follower, where a request waits for about two disk syncs.
-        FindingKind::SlowRequests { longest, .. } if *longest > SECOND => {
-            format!("disk sync {}ms {targets}{suffix}", longest / 2_000)
+        FindingKind::SlowRequests { longest_us, .. } if *longest_us > SECOND => {
+            format!("disk sync {}ms {targets}{suffix}", longest_us / 2_000)
         }
         FindingKind::Removed => format!("remove {targets} via leader"),
         FindingKind::Added if finding.members == [members - 1] => {
             format!("add {targets} via leader\njoin {targets}")
         }
-        FindingKind::Starved { longest } if *longest > 0 => {
-            format!("pause {targets} for {}ms", longest / 1_000)
+        FindingKind::CpuStarved { longest_us } if *longest_us > 0 => {
+            format!("pause {targets} for {}ms", longest_us / 1_000)
         }
         FindingKind::LeadershipTransfer { to } => {
             format!("move-leader {}", simulated_member_name(*to))
@@ -153,8 +155,8 @@ fn fault_statement(finding: &Finding, members: usize) -> Option<String> {
 /// Replays the incident in a simulated cluster while a client writes `per_second` times a second. Returns the session,
 /// rewound to the incident's start, and a description of how the simulation differs from the real logs. Returns `None`
 /// if the incident can't be simulated.
-pub fn replay(drawn: &IncidentViewModel, per_second: u64) -> Option<(Session, String)> {
-    let mut session = execute_script(&script(drawn)?, Some(per_second))?;
+pub fn replay(model: &IncidentViewModel, per_second: u64) -> Option<(Session, String)> {
+    let mut session = execute_script(&script(model)?, Some(per_second))?;
     let actions = session.recording().actions;
     let mut plans = actions.iter();
     let first_plan = plans.find(|recorded| matches!(recorded.action, Action::At { .. }));
@@ -162,7 +164,7 @@ pub fn replay(drawn: &IncidentViewModel, per_second: u64) -> Option<(Session, St
         step: plan.step,
         time: plan.time,
     });
-    let differences = describe_differences(&drawn.incident, &session, start, per_second);
+    let differences = describe_differences(&model.incident, &session, start, per_second);
     session.seek_position(start);
     Some((session, differences))
 }
@@ -189,8 +191,8 @@ fn describe_differences(
     let is_long =
         |finding: &&Finding| finding.until.unwrap_or(incident.span.1) - finding.from > MAX_FAULT_US;
     if findings.iter().any(is_long) {
-        let most = format_duration(MAX_FAULT_US);
-        notes.push(tr!("incident.played-shorter", most = most));
+        let max_duration = format_duration(MAX_FAULT_US);
+        notes.push(tr!("incident.played-shorter", most = max_duration));
     }
     let outages = session.summary().outages().iter();
     let outages = outages.filter(|outage| outage.from.time > start.time);
@@ -198,17 +200,21 @@ fn describe_differences(
     let simulated = durations.sum::<u64>() as i64;
     let logged = incident.outages().min_downtime_us();
     if simulated.max(logged) > SECOND / 10 {
-        let (here, there) = (format_duration(simulated), format_duration(logged));
+        let (simulated_text, logged_text) = (format_duration(simulated), format_duration(logged));
         notes.push(match logged {
-            0 => tr!("incident.played-only-here", here = here),
-            _ => tr!("incident.played-writes", here = here, there = there),
+            0 => tr!("incident.played-only-here", here = simulated_text),
+            _ => tr!(
+                "incident.played-writes",
+                here = simulated_text,
+                there = logged_text
+            ),
         });
     }
     let first = findings.first().map_or(0, |first| first.from);
     let real = incident
         .leaderships
         .iter()
-        .filter(|tenure| tenure.from > first);
+        .filter(|leadership| leadership.from > first);
     let markers = session.summary().markers().iter();
     let elected = markers
         .filter(|marker| marker.at.time > start.time)
@@ -216,7 +222,7 @@ fn describe_differences(
             MarkerKind::Elected(leader, _) => Some(leader),
             _ => None,
         });
-    if !elected.eq(real.map(|tenure| member_id(tenure.leader))) {
+    if !elected.eq(real.map(|leadership| member_id(leadership.leader))) {
         notes.push(tr!("incident.played-elections").to_owned());
     }
     notes.join(" ")

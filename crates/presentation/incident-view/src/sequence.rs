@@ -21,8 +21,8 @@ const TICK_LABEL_HALF_WIDTH_PX: f64 = 40.0;
 /// Only a network partition can delay a message for longer than this.
 pub(super) const MAX_VOTE_FLIGHT_US: i64 = 30 * stamp::SECOND;
 
-pub fn sequence(
-    drawn: &IncidentViewModel,
+pub fn sequence_diagram(
+    model: &IncidentViewModel,
     view: TimeWindow,
     size: (f64, f64),
     now: SimTime,
@@ -31,13 +31,13 @@ pub fn sequence(
     let plot = Plot::new(view, size);
     let mut diagram = Diagram {
         playhead: plot.x(now),
-        lanes: lane_views(drawn, &plot, selected),
-        axis: axis_labels(drawn, &plot),
+        lanes: lane_views(model, &plot, selected),
+        axis: axis_labels(model, &plot),
         ..Diagram::default()
     };
-    let summary = &drawn.summary;
+    let summary = &model.summary;
     draw_grid_and_lanes(&mut diagram, summary, now, &plot, TICK_LABEL_HALF_WIDTH_PX);
-    draw_votes(&mut diagram, drawn, &plot, now);
+    draw_votes(&mut diagram, model, &plot, now);
     draw_markers(
         &mut diagram,
         summary,
@@ -49,12 +49,12 @@ pub fn sequence(
     diagram
 }
 
-fn lane_views(drawn: &IncidentViewModel, plot: &Plot, selected: Option<NodeId>) -> Vec<LaneView> {
-    let all: Vec<NodeId> = (0..drawn.incident.members.len()).map(member_id).collect();
-    let names = drawn.names().abbreviate_all(&all, MAX_LANE_NAME_CHARS);
+fn lane_views(model: &IncidentViewModel, plot: &Plot, selected: Option<NodeId>) -> Vec<LaneView> {
+    let all: Vec<NodeId> = (0..model.incident.members.len()).map(member_id).collect();
+    let names = model.names().abbreviate_all(&all, MAX_LANE_NAME_CHARS);
     let lanes = names.into_iter().enumerate().map(|(index, name)| {
-        let intervals = &drawn.incident.lanes[index];
-        let end = drawn.timestamp(plot.view.to());
+        let intervals = &model.incident.state_timelines[index];
+        let end = model.timestamp(plot.window.to());
         let last = intervals.iter().rev().find(|interval| interval.from <= end);
         LaneView {
             address: Some(Address::Member(member_id(index))),
@@ -68,37 +68,37 @@ fn lane_views(drawn: &IncidentViewModel, plot: &Plot, selected: Option<NodeId>) 
 }
 
 /// Returns the x position and the text of each label on the time axis.
-fn axis_labels(drawn: &IncidentViewModel, plot: &Plot) -> Vec<(f64, String)> {
-    let (ticks, digits) = tick_times(plot.view.start(), plot.view.to(), plot.width as u64);
-    let label = |time| stamp::format_time(drawn.timestamp(time), digits);
+fn axis_labels(model: &IncidentViewModel, plot: &Plot) -> Vec<(f64, String)> {
+    let (ticks, digits) = tick_times(plot.window.start(), plot.window.to(), plot.width as u64);
+    let label = |time| stamp::format_time(model.timestamp(time), digits);
     ticks.map(|time| (plot.x(time), label(time))).collect()
 }
 
 /// Returns the vote messages sent in `from..=to`, each with its index in `Incident::votes`.
 pub(super) fn votes_between(
-    drawn: &IncidentViewModel,
+    model: &IncidentViewModel,
     from: Timestamp,
     to: Timestamp,
 ) -> impl Iterator<Item = (usize, &Vote)> {
-    let all = &drawn.incident.votes;
+    let all = &model.incident.votes;
     let first = all.partition_point(|vote| vote.sent < from);
     let votes = all.iter().enumerate().skip(first);
     votes.take_while(move |(_, vote)| vote.sent <= to)
 }
 
-fn draw_votes(diagram: &mut Diagram, drawn: &IncidentViewModel, plot: &Plot, now: SimTime) {
-    let start = plot.view.start();
-    let last = drawn.timestamp(plot.view.to().min(now));
-    let visible = votes_between(drawn, drawn.timestamp(start) - MAX_VOTE_FLIGHT_US, last);
+fn draw_votes(diagram: &mut Diagram, model: &IncidentViewModel, plot: &Plot, now: SimTime) {
+    let start = plot.window.start();
+    let last = model.timestamp(plot.window.to().min(now));
+    let visible = votes_between(model, model.timestamp(start) - MAX_VOTE_FLIGHT_US, last);
     let visible =
-        visible.filter(|(_, vote)| drawn.sim_time(vote.arrived.unwrap_or(vote.sent)) >= start);
+        visible.filter(|(_, vote)| model.sim_time(vote.arrived.unwrap_or(vote.sent)) >= start);
     let visible: Vec<(usize, &Vote)> = visible.collect();
     diagram.omitted = visible.len().saturating_sub(MAX_MESSAGES);
     let mut labels = LabelPlacer::default();
     for (index, vote) in visible.into_iter().take(MAX_MESSAGES) {
-        let sent = drawn.sim_time(vote.sent);
+        let sent = model.sim_time(vote.sent);
         // A message with no logged arrival is drawn with the latency of the fastest ones.
-        let arrived = vote.arrived.map(|at| drawn.sim_time(at));
+        let arrived = vote.arrived.map(|at| model.sim_time(at));
         let arrives = arrived.unwrap_or(sent.after(500));
         let status = match arrived {
             None => DeliveryStatus::Lost,
@@ -116,16 +116,16 @@ fn draw_votes(diagram: &mut Diagram, drawn: &IncidentViewModel, plot: &Plot, now
         let label = vote_label(vote);
         message.draw(diagram, label, LabelPriority::Major, plot, &mut labels);
     }
-    labels.draw(diagram, ShapeStyle::Label);
+    labels.draw(diagram, ShapeStyle::MessageLabel);
 }
 
 pub(super) fn vote_label(vote: &Vote) -> MessageLabel {
     let shape = match vote.granted {
         None => MessageShape::Request,
-        Some(true) => MessageShape::Granted,
-        Some(false) => MessageShape::Refused,
+        Some(true) => MessageShape::Success,
+        Some(false) => MessageShape::Failure,
     };
-    let (label, description) = match (vote.granted, vote.pre) {
+    let (label, description) = match (vote.granted, vote.is_pre_vote) {
         (None, true) => (tr!("label.pre-vote?"), key!("incident.asks-first")),
         (None, false) => (tr!("label.vote?"), key!("incident.asks")),
         (Some(true), _) => ("✓", key!("incident.grants")),

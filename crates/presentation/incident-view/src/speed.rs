@@ -19,8 +19,8 @@ pub struct AdaptiveSpeed {
 }
 
 impl AdaptiveSpeed {
-    pub fn new(drawn: &IncidentViewModel) -> AdaptiveSpeed {
-        let incident = &drawn.incident;
+    pub fn new(model: &IncidentViewModel) -> AdaptiveSpeed {
+        let incident = &model.incident;
         let mut times = vec![incident.span.0, incident.span.1];
         for vote in &incident.votes {
             times.extend([Some(vote.sent), vote.arrived].into_iter().flatten());
@@ -28,10 +28,10 @@ impl AdaptiveSpeed {
         for finding in &incident.findings {
             times.extend([Some(finding.from), finding.until].into_iter().flatten());
         }
-        let intervals = incident.lanes.iter().flatten();
+        let intervals = incident.state_timelines.iter().flatten();
         times.extend(intervals.map(|interval| interval.from));
-        let (from, to) = drawn.span();
-        let times = times.into_iter().map(|at| drawn.sim_time(at));
+        let (from, to) = model.span();
+        let times = times.into_iter().map(|at| model.sim_time(at));
         let times = times.filter(|at| (from..=to).contains(at));
         let times: BTreeSet<SimTime> = times.collect_by_insert();
         let event_times = times.into_iter().collect();

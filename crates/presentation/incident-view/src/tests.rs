@@ -94,13 +94,17 @@ fn frame_shows_roles_and_votes_from_logs() {
     assert_eq!(roles(5_003)[1], RoleView::Candidate);
     assert_eq!(roles(6_000)[1], RoleView::Leader);
     let view = frame(&drawn, at_ms(&drawn, 5_001));
-    let flights = view.messages.iter();
+    let flights = view.messages_in_flight.iter();
     let flights = flights.map(|flight| (flight.from, flight.to, &flight.label[..]));
     let address = |id| Address::Member(NodeId(id));
     assert_eq!(Vec::from_iter(flights), [(address(2), address(3), "vote?")]);
-    assert_eq!(view.losses.len(), 1, "the first member never answered");
+    assert_eq!(
+        view.lost_messages.len(),
+        1,
+        "the first member never answered"
+    );
     let view = frame(&drawn, at_ms(&drawn, 5_003));
-    let reply = &view.messages[0];
+    let reply = &view.messages_in_flight[0];
     assert_eq!((reply.from, &reply.label[..]), (address(3), "✓"));
 }
 
@@ -111,7 +115,7 @@ fn frame_claims_nothing_without_log_evidence() {
         let drawn = read_logs(&[("c.log", &[(0, config), (9_000, line)])]);
         let view = frame(&drawn, at_ms(&drawn, 1_000));
         let members = view.members.iter().map(|member| member_label(member, None));
-        let stage = view.names.stage_label(&view.vitals, &view.groups);
+        let stage = view.names.stage_label(&view.health, &view.partition_groups);
         let text = view.names.plain_text(&view.status_line);
         (members.collect::<Vec<String>>().join("; "), stage, text)
     };
@@ -204,8 +208,12 @@ fn single_cut_link_isolates_no_member() {
         let drawn = load_recorded(name);
         let at = drawn.sim_time(drawn.incident.findings[0].from + SECOND);
         let view = frame(&drawn, at);
-        let links: Vec<_> = view.links.iter().map(|link| (link.from, link.to)).collect();
-        (links, view.groups.len(), script(&drawn).unwrap())
+        let links: Vec<_> = view
+            .faulty_links
+            .iter()
+            .map(|link| (link.from, link.to))
+            .collect();
+        (links, view.partition_groups.len(), script(&drawn).unwrap())
     };
     let (links, groups, played) = cut("leader-half-cut");
     let [one, two] = [1, 2].map(|id| Address::Member(NodeId(id)));
@@ -276,7 +284,7 @@ fn stopped_member_is_described_as_down_not_crashed() {
     ];
     let incident = Incident {
         members: vec![IncidentMember::default()],
-        lanes: vec![lane],
+        state_timelines: vec![lane],
         span: (0, 2 * SECOND),
         ..Incident::default()
     };
@@ -301,7 +309,7 @@ fn a_scene_does_not_inherit_member_names_from_the_previous_one() {
     };
     let incident = Incident {
         members: vec![member],
-        lanes: vec![Vec::new()],
+        state_timelines: vec![Vec::new()],
         ..Incident::default()
     };
     let incident = IncidentScene::new(Rc::new(IncidentViewModel::new(incident)));

@@ -23,7 +23,7 @@ pub struct KeyTable {
     /// Each key with its value on each member, in the order of `members`. A crashed member has the values on its disk.
     pub keys: Vec<(String, Vec<Option<String>>)>,
     /// The number of keys that were left out because the table is full.
-    pub more: usize,
+    pub omitted_keys: usize,
 }
 
 pub fn build_key_table(world: &World) -> KeyTable {
@@ -38,7 +38,7 @@ pub fn build_key_table(world: &World) -> KeyTable {
             values[index] = Some(cell_text(&pair.value));
         }
     }
-    let more = keys.len().saturating_sub(MAX_KEYS);
+    let omitted_keys = keys.len().saturating_sub(MAX_KEYS);
     let rows = keys.into_iter().take(MAX_KEYS);
     KeyTable {
         members: members()
@@ -47,7 +47,7 @@ pub fn build_key_table(world: &World) -> KeyTable {
                 (member.id(), term_of(world, member.id()), revision)
             })
             .collect(),
-        more,
+        omitted_keys,
         keys: rows
             .map(|(key, values)| (cell_text(&key), values))
             .collect(),
@@ -79,7 +79,7 @@ pub struct MentionedRows {
     /// The keys of the mentioned rows, escaped and truncated as in the key table.
     pub keys: Vec<String>,
     /// Whether the lesson text mentions the revision row.
-    pub revision: bool,
+    pub has_revision: bool,
 }
 
 /// Returns the key table's rows to highlight when the lesson text links to the table. A link such as `[name](#keys)`
@@ -89,8 +89,8 @@ pub fn mentioned_rows(page: &LessonPage, world: &World, since: Revision) -> Ment
     let question = page.question.iter().map(|(text, _)| text);
     let reply = page.feedback.iter().map(|(text, _)| text);
     let texts = [&page.text].into_iter().chain(question).chain(reply);
-    let lit = texts.chain(&page.hints).filter(|text| text.is_highlighted);
-    let links: Vec<String> = lit.flat_map(key_link_texts).collect();
+    let highlighted = texts.chain(&page.hints).filter(|text| text.is_highlighted);
+    let links: Vec<String> = highlighted.flat_map(key_link_texts).collect();
     if links.is_empty() {
         return MentionedRows::default();
     }
@@ -98,11 +98,11 @@ pub fn mentioned_rows(page: &LessonPage, world: &World, since: Revision) -> Ment
     let mut keys: Vec<String> = table.collect();
     // ASCII case only: the Unicode case tables would add 4 kB to every lesson.
     let is_named = |row: &str| links.iter().any(|link| link.contains(row));
-    let revision = is_named(&tr!("lesson.revision").to_ascii_lowercase());
+    let has_revision = is_named(&tr!("lesson.revision").to_ascii_lowercase());
     let is_key_named = |key: &String| is_named(&key.to_ascii_lowercase());
-    if revision || keys.iter().any(is_key_named) {
+    if has_revision || keys.iter().any(is_key_named) {
         keys.retain(is_key_named);
-        return MentionedRows { keys, revision };
+        return MentionedRows { keys, has_revision };
     }
     let servers = world.visible_members().filter_map(|member| member.server());
     let pairs = servers.flat_map(|server| server.store().iter());
@@ -111,7 +111,7 @@ pub fn mentioned_rows(page: &LessonPage, world: &World, since: Revision) -> Ment
     if keys.iter().any(|key| written.contains(key)) {
         keys.retain(|key| written.contains(key));
     }
-    MentionedRows { keys, revision }
+    MentionedRows { keys, has_revision }
 }
 
 /// Returns the lowercased text of each link in `prose` that highlights the key table.
@@ -156,7 +156,7 @@ mod tests {
         let page = step_page(&guide, &session);
         put(&mut session, NodeId(1), "colour", "blue");
         let found = mentioned_rows(&page, session.world(), since);
-        (found.keys, found.revision)
+        (found.keys, found.has_revision)
     }
 
     #[test]
@@ -190,7 +190,10 @@ mod tests {
         put_name("ann", &mut session);
         let stored = build_key_table(session.world());
         let (key, values) = &stored.keys[0];
-        assert_eq!((&key[..], stored.keys.len(), stored.more), ("name", 1, 0));
+        assert_eq!(
+            (&key[..], stored.keys.len(), stored.omitted_keys),
+            ("name", 1, 0)
+        );
         for ((member, _, revision), value) in stored.members.iter().zip(values) {
             let is_stale = *member == away;
             let (name, number) = if is_stale { ("joe", 2) } else { ("ann", 3) };

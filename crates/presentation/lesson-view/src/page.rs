@@ -31,7 +31,7 @@ pub struct LessonPage {
     /// The step's quiz question and its answer choices.
     pub question: Option<(Passage, Vec<Vec<StyledSpan>>)>,
     /// The index of the answer that the student chose.
-    pub answer: Option<usize>,
+    pub chosen_answer: Option<usize>,
     /// The feedback on the chosen quiz answer, and whether that answer is correct.
     pub feedback: Option<(Passage, bool)>,
     /// The index of the correct quiz answer, or `None` until the feedback is shown.
@@ -42,14 +42,14 @@ pub struct LessonPage {
     pub hints: Vec<Passage>,
     pub phase: StepPhase,
     /// The label of the button that advances the lesson.
-    pub forward: ForwardLabel,
+    pub forward_label: ForwardLabel,
     pub can_go_back: bool,
     /// Whether the student has left the lesson's scripted run to experiment.
     pub is_exploring: bool,
     /// Whether the student can go back to the simulation run in which they worked on the previous step's task.
-    pub has_own_run: bool,
+    pub has_student_run: bool,
     /// The lesson's closing text, as `(main takeaway, optional suggestion of what to try next)`.
-    pub end: (String, Option<String>),
+    pub conclusion: (String, Option<String>),
 }
 
 fn to_passage(source: HighlightedText<'_>, is_highlighted: bool) -> Passage {
@@ -70,20 +70,20 @@ pub fn step_page(guide: &Guide, session: &Session) -> LessonPage {
         StepPhase::Solving => hints.is_empty(),
         _ => false,
     };
-    let lit = is_reading && !is_exploring;
+    let is_highlighted = is_reading && !is_exploring;
     let question = guide.question().map(|question| {
         let choices = question.choices.iter().map(|choice| choice.text.clone());
         let source = HighlightedText {
             text: &question.text,
-            highlights: &guide.played_step().question,
+            highlights: &guide.played_step().question_highlights,
         };
-        (to_passage(source, lit), choices.collect())
+        (to_passage(source, is_highlighted), choices.collect())
     });
     let feedback = guide.feedback().map(|reply| {
         let answer = guide.chosen_answer();
         let chosen = answer.and_then(|index| guide.question()?.choices.get(index));
-        let is_right = chosen.is_some_and(|choice| choice.is_correct);
-        (to_passage(reply, !is_exploring), is_right)
+        let is_correct = chosen.is_some_and(|choice| choice.is_correct);
+        (to_passage(reply, !is_exploring), is_correct)
     });
     let correct_answer = feedback.as_ref().and_then(|_| {
         let mut choices = guide.question()?.choices.iter();
@@ -91,25 +91,25 @@ pub fn step_page(guide: &Guide, session: &Session) -> LessonPage {
     });
     let goals = guide.task().map_or(&[][..], |task| &task.goals);
     let goals = goals.iter().map(|goal| goal.text.clone());
-    let (last, is_doing) = (hints.len(), phase == StepPhase::Solving && !is_exploring);
-    let hint_text = |(index, hint)| to_passage(hint, is_doing && index + 1 == last);
+    let (last, is_solving) = (hints.len(), phase == StepPhase::Solving && !is_exploring);
+    let hint_text = |(index, hint)| to_passage(hint, is_solving && index + 1 == last);
     LessonPage {
         title: lesson.title.clone(),
         step: (guide.step_index() + 1, lesson.steps.len()),
         heading: guide.step().title.clone(),
-        text: to_passage(guide.text(), lit),
+        text: to_passage(guide.text(), is_highlighted),
         question,
-        answer: guide.chosen_answer(),
+        chosen_answer: guide.chosen_answer(),
         feedback,
         correct_answer,
         goals: (goals.collect(), guide.goals_reached()),
         hints: hints.into_iter().enumerate().map(hint_text).collect(),
         phase,
-        forward: guide.forward_label(),
+        forward_label: guide.forward_label(),
         can_go_back: guide.can_go_back(),
         is_exploring,
-        has_own_run: guide.has_previous_attempt(),
-        end: (lesson.objective.clone(), lesson.further_practice.clone()),
+        has_student_run: guide.has_previous_attempt(),
+        conclusion: (lesson.objective.clone(), lesson.further_practice.clone()),
     }
 }
 
@@ -200,8 +200,8 @@ Words.
         guide.poll(&mut session);
         let stopped = step_page(&guide, &session);
         assert!(!stopped.question.unwrap().0.is_highlighted);
-        let (reply, is_right) = stopped.feedback.unwrap();
-        assert!(reply.is_highlighted && !is_right);
+        let (reply, is_correct) = stopped.feedback.unwrap();
+        assert!(reply.is_highlighted && !is_correct);
         assert_eq!(stopped.correct_answer, Some(1));
         assert_eq!(reply.highlights.len(), 1);
     }

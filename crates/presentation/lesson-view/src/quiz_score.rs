@@ -11,26 +11,26 @@ pub enum AnswerState {
     /// The step has no quiz question.
     NoQuestion,
     /// The student has neither answered the question nor finished the lesson.
-    Open,
+    Unanswered,
     /// The student has finished the lesson without answering the question.
     Skipped,
     /// The first answer was right.
-    Right,
+    Correct,
     /// All answers were wrong.
-    Wrong,
+    Incorrect,
     /// The first answer was wrong, and a later one was right.
     Corrected,
 }
 
-use AnswerState::{Corrected, NoQuestion, Open, Right, Skipped, Wrong};
+use AnswerState::{Correct, Corrected, Incorrect, NoQuestion, Skipped, Unanswered};
 
 /// The stored character of each state, in the order of the variants.
 const CODES: [(AnswerState, char); 6] = [
     (NoQuestion, '.'),
-    (Open, '?'),
+    (Unanswered, '?'),
     (Skipped, '-'),
-    (Right, '1'),
-    (Wrong, '0'),
+    (Correct, '1'),
+    (Incorrect, '0'),
     (Corrected, 'c'),
 ];
 
@@ -44,14 +44,14 @@ impl AnswerState {
     }
 
     pub(crate) fn is_answered(self) -> bool {
-        matches!(self, Right | Wrong | Corrected)
+        matches!(self, Correct | Incorrect | Corrected)
     }
 
     /// Returns the state of a question that was in this state, and `later` in another attempt. The first answer counts.
     pub(crate) fn followed_by(self, later: AnswerState) -> AnswerState {
         match (self, later) {
-            (Wrong, Right | Corrected) => Corrected,
-            (Open, _) | (Skipped, Right | Wrong | Corrected) => later,
+            (Incorrect, Correct | Corrected) => Corrected,
+            (Unanswered, _) | (Skipped, Correct | Incorrect | Corrected) => later,
             _ => self,
         }
     }
@@ -86,7 +86,7 @@ impl QuizScore {
     pub fn from_text(text: &str, lesson: &Lesson) -> QuizScore {
         let steps = lesson.steps.iter();
         let blank: Vec<_> = steps
-            .map(|step| step.question.as_ref().map_or(NoQuestion, |_| Open))
+            .map(|step| step.question.as_ref().map_or(NoQuestion, |_| Unanswered))
             .collect();
         let stored: Option<Vec<_>> = text.chars().map(AnswerState::from_code).collect();
         let is_question = |state: &AnswerState| *state != NoQuestion;
@@ -98,27 +98,29 @@ impl QuizScore {
     }
 
     /// Records an answer to the question of a zero-based step. Does nothing if there is no such question.
-    pub fn record(&mut self, step: usize, is_right: bool) {
+    pub fn record(&mut self, step: usize, is_correct: bool) {
         let Some(state) = self.0.get_mut(step) else {
             return;
         };
-        *state = state.followed_by(if is_right { Right } else { Wrong });
+        *state = state.followed_by(if is_correct { Correct } else { Incorrect });
     }
 
     /// Marks the unanswered questions as skipped. Call it when the student reaches the end of the lesson.
     pub fn finish(&mut self) {
-        for state in self.0.iter_mut().filter(|state| **state == Open) {
+        for state in self.0.iter_mut().filter(|state| **state == Unanswered) {
             *state = Skipped;
         }
     }
 
     /// Returns whether the student has neither answered nor skipped a question.
     pub fn is_blank(&self) -> bool {
-        self.0.iter().all(|it| matches!(it, NoQuestion | Open))
+        self.0
+            .iter()
+            .all(|it| matches!(it, NoQuestion | Unanswered))
     }
 
-    pub fn right_count(&self) -> usize {
-        self.0.iter().filter(|state| **state == Right).count()
+    pub fn correct_count(&self) -> usize {
+        self.0.iter().filter(|state| **state == Correct).count()
     }
 
     pub fn question_count(&self) -> usize {
@@ -129,7 +131,7 @@ impl QuizScore {
     pub fn missed_questions<'a>(&self, lesson: &'a Lesson) -> Vec<MissedQuestion<'a>> {
         let steps = self.0.iter().zip(&lesson.steps).enumerate();
         let missed = steps.filter_map(|(step, (&state, content))| {
-            let question = content.question.as_ref().filter(|_| state != Right)?;
+            let question = content.question.as_ref().filter(|_| state != Correct)?;
             Some(MissedQuestion {
                 step,
                 state,
@@ -181,7 +183,7 @@ mod tests {
     fn only_the_first_answer_counts() {
         let lesson = lesson(&["Yes."; 3]);
         let mut score = QuizScore::from_text("", &lesson);
-        for (step, is_right, expected, right) in [
+        for (step, is_correct, expected, right) in [
             (0, true, ".???", 0),
             (9, true, ".???", 0),
             (1, false, ".0??", 0),
@@ -191,9 +193,9 @@ mod tests {
             (2, true, ".c1?", 1),
             (2, false, ".c1?", 1),
         ] {
-            score.record(step, is_right);
+            score.record(step, is_correct);
             assert_eq!(score.to_string(), expected);
-            assert_eq!((score.right_count(), score.question_count()), (right, 3));
+            assert_eq!((score.correct_count(), score.question_count()), (right, 3));
             assert_eq!(score.is_blank(), expected == ".???");
             assert_eq!(QuizScore::from_text(expected, &lesson), score);
         }

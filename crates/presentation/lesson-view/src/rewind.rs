@@ -92,7 +92,7 @@ impl StudentRun {
     }
 
     /// Moves the playhead to the position at which the student left the run, unless its branch has been deleted.
-    pub fn show(&self, session: &mut Session) {
+    pub fn restore_playhead(&self, session: &mut Session) {
         seek_on_branch(self.branch, self.position, session);
     }
 }
@@ -102,9 +102,9 @@ impl StudentRun {
 pub struct Rewind {
     /// The times through which the playhead moves backward, at equal intervals. The student's actions are among them, so
     /// that a long idle period doesn't take up the whole animation.
-    backward: Vec<SimTime>,
+    backward_waypoints: Vec<SimTime>,
     /// The time at which the playhead changes its direction and its branch.
-    turn: SimTime,
+    turnaround_time: SimTime,
     target_branch: BranchId,
     target: Position,
     elapsed_wall_us: u64,
@@ -114,11 +114,16 @@ impl Rewind {
     /// Starts an animation that ends at the current playhead, and moves the playhead to its start.
     pub fn start(from: &StudentRun, session: &mut Session) -> Rewind {
         let (target_branch, target) = (session.current_branch(), session.position());
-        let turn = from.fork.min(target.time);
-        from.show(session);
+        let turnaround_time = from.fork.min(target.time);
+        from.restore_playhead(session);
         Rewind {
-            backward: [&[from.position.time], &from.action_times[..], &[turn]].concat(),
-            turn,
+            backward_waypoints: [
+                &[from.position.time],
+                &from.action_times[..],
+                &[turnaround_time],
+            ]
+            .concat(),
+            turnaround_time,
             target_branch,
             target,
             elapsed_wall_us: 0,
@@ -134,16 +139,19 @@ impl Rewind {
     pub fn advance(&mut self, wall_us: u64, session: &mut Session) -> bool {
         self.elapsed_wall_us += wall_us;
         if self.is_going_back() {
-            session.seek(interpolate(&self.backward, self.elapsed_wall_us));
+            session.seek(interpolate(&self.backward_waypoints, self.elapsed_wall_us));
             return true;
         }
         let elapsed = self.elapsed_wall_us - LEG_WALL_US;
         let continues = elapsed < LEG_WALL_US
-            && self.turn < self.target.time
+            && self.turnaround_time < self.target.time
             && (session.current_branch() == self.target_branch
                 || session.switch_branch(self.target_branch).is_ok());
         if continues {
-            session.seek(interpolate(&[self.turn, self.target.time], elapsed));
+            session.seek(interpolate(
+                &[self.turnaround_time, self.target.time],
+                elapsed,
+            ));
         }
         continues
     }

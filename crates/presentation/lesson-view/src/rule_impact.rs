@@ -32,7 +32,7 @@ pub struct ClientExchange {
     /// The last line of the response, or a note that there was none.
     pub response: String,
     /// Whether the response is incorrect or missing. If `false`, the exchange is shown only as context.
-    pub is_bad: bool,
+    pub is_anomalous: bool,
 }
 
 /// Returns the consequences of the Raft rule that the student's quiz answer disabled. Evaluates the simulation at the
@@ -47,7 +47,7 @@ pub fn rule_impact(guide: &Guide, session: &Session) -> Option<RuleImpact> {
     let violation = violated_properties(session).first().copied();
     let mut clients = match violation {
         Some(_) => violating_exchanges(session).unwrap_or_default(),
-        None => unanswered_requests(session, guide.played_step().from.time),
+        None => unanswered_requests(session, guide.played_step().start.time),
     };
     clients.drain(..clients.len().saturating_sub(MAX_REQUESTS_SHOWN));
     (violation.is_some() || !clients.is_empty()).then_some(RuleImpact { violation, clients })
@@ -64,12 +64,12 @@ fn violating_exchanges(session: &Session) -> Option<Vec<ClientExchange>> {
     })?;
     let id = culprit.id;
     let since = last_write_before(session, id);
-    let matters = |other: &&Operation| {
+    let is_relevant = |other: &&Operation| {
         has_response(other)
             && Some(other.id) >= since
             && have_common_key(&other.call, &culprit.call)
     };
-    let related: Vec<&Operation> = session.operations().iter().filter(matters).collect();
+    let related: Vec<&Operation> = session.operations().iter().filter(is_relevant).collect();
     // Flag the reads that expose the violation. An acknowledged write is flagged only if no read follows it.
     let is_later_read = |other: &Operation| other.id >= id && !other.call.is_write();
     let is_read = related.iter().any(|other| is_later_read(other));
@@ -95,19 +95,19 @@ fn has_response(operation: &Operation) -> bool {
     matches!(operation.returned, Some((_, Outcome::Answered(_))))
 }
 
-fn to_client_exchange(operation: &Operation, is_bad: bool) -> ClientExchange {
+fn to_client_exchange(operation: &Operation, is_anomalous: bool) -> ClientExchange {
     let view = operation_view(operation);
     ClientExchange {
         client: client_name(operation.client),
         command: view.command,
         response: match view.outcome {
             // A read prints the key and then the value, so take the last line.
-            OutcomeView::Done(mut lines) => lines
+            OutcomeView::Succeeded(mut lines) => lines
                 .pop()
                 .unwrap_or_else(|| tr!("write.no-key").to_owned()),
             _ => tr!("lesson.no-answer").to_owned(),
         },
-        is_bad,
+        is_anomalous,
     }
 }
 

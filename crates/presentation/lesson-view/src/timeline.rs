@@ -15,7 +15,7 @@ pub type LeaderChange = (Position, Option<Term>);
 #[derive(Clone, PartialEq, Eq, Debug, Default)]
 pub struct LessonTimeline {
     /// The offset at which each lesson step starts.
-    pub steps: Vec<u64>,
+    pub step_offsets: Vec<u64>,
     /// The periods with and without a leader, from left to right, as far as the student has played the lesson.
     pub leader_bars: Vec<LeaderBar>,
     /// The offset of the playhead.
@@ -71,8 +71,8 @@ pub fn timeline(
     let step_start = |step: usize| step as u64 * LENGTH_PERMILLE / count;
     let offset_in = |number: usize, position: Position| {
         let span = &steps[number];
-        let total = span.end.time.since(span.from.time);
-        let passed = position.time.min(span.end.time).since(span.from.time);
+        let total = span.end.time.since(span.start.time);
+        let passed = position.time.min(span.end.time).since(span.start.time);
         let length = step_start(number + 1) - step_start(number);
         step_start(number) + (passed * length).checked_div(total).unwrap_or(0)
     };
@@ -80,15 +80,15 @@ pub fn timeline(
     for (number, span) in steps.iter().enumerate() {
         let offset_of = |position: Position| offset_in(number, position);
         // A step in which no time passes counts as seen when the next one has begun.
-        let has_started = |next: &PlayedStep| step > number && next.from <= seen;
+        let has_started = |next: &PlayedStep| step > number && next.start <= seen;
         let until = if seen > span.end || steps.get(number + 1).is_some_and(has_started) {
             step_start(number + 1)
-        } else if seen > span.from {
+        } else if seen > span.start {
             offset_of(seen)
         } else {
             break;
         };
-        let first = changes.partition_point(|change| change.0 <= span.from);
+        let first = changes.partition_point(|change| change.0 <= span.start);
         let mut from = step_start(number);
         for (index, (since, term)) in changes.iter().enumerate().skip(first.saturating_sub(1)) {
             let next = changes.get(index + 1).map(|next| next.0);
@@ -109,7 +109,7 @@ pub fn timeline(
         }
     }
     LessonTimeline {
-        steps: (0..steps.len()).map(step_start).collect(),
+        step_offsets: (0..steps.len()).map(step_start).collect(),
         leader_bars: bars,
         playhead: steps.get(step).map_or(0, |_| offset_in(step, current)),
     }
@@ -160,9 +160,9 @@ Words.
     #[test]
     fn unseen_steps_have_no_bars() {
         let (played, changes) = play_lesson();
-        let starts: Vec<Position> = played.steps.iter().map(|step| step.from).collect();
+        let starts: Vec<Position> = played.steps.iter().map(|step| step.start).collect();
         let partial = timeline(&played, &changes, starts[0], (0, starts[0]));
-        assert_eq!(partial.steps, [0, 333, 666]);
+        assert_eq!(partial.step_offsets, [0, 333, 666]);
         assert_eq!((partial.leader_bars, partial.playhead), (vec![], 0));
         // The first step takes no time.
         let asked = timeline(&played, &changes, starts[1], (1, starts[1]));
@@ -178,7 +178,7 @@ Words.
     #[test]
     fn leaderless_bar_separates_two_terms() {
         let (played, changes) = play_lesson();
-        let last = played.steps[2].from;
+        let last = played.steps[2].start;
         let all = timeline(&played, &changes, last, (2, last));
         let terms: Vec<Option<Term>> = all.leader_bars.iter().map(|bar| bar.term).collect();
         assert_eq!(terms, [Some(Term(1)), None, Some(Term(2))]);

@@ -55,4 +55,4 @@ pub use text::wording::labels::{
     MessageLabel, client_name, format_etcdctl_command, lossy_text, response_lines,
 };
 pub use text::wording::spans::{text_span, tr_spans};
-pub use text::wording::{Wording, names};
+pub use text::wording::{ToLocalizedString, names};

@@ -184,7 +184,7 @@ fn only_kubectl_write_messages_have_labels() {
             seen.extend(
                 session
                     .frame()
-                    .messages
+                    .messages_in_flight
                     .into_iter()
                     .map(|flight| flight.label),
             );
@@ -212,7 +212,7 @@ fn kubernetes_traffic_does_not_hide_user_clients() {
     session.advance(60_000_000);
     let frame = session.frame();
     let mut recent = frame
-        .recent
+        .recent_events
         .iter()
         .map(|it| frame.names.plain_text(&it.description));
     assert_eq!(
@@ -221,13 +221,16 @@ fn kubernetes_traffic_does_not_hide_user_clients() {
     );
     let clients = client_views(&session);
     assert_eq!(clients.len(), 1);
-    assert_eq!(clients[0].last.as_ref().unwrap().command, "put name joe");
+    assert_eq!(
+        clients[0].last_completed.as_ref().unwrap().command,
+        "put name joe"
+    );
     assert_eq!(
         RequestRow::recent(&session, &WriteStates::default()).len(),
         1
     );
     let has_marks =
-        |session: &Session| timeline(session, Window::whole(session.now()), 800).has_marks;
+        |session: &Session| timeline(session, Window::full(session.now()), 800).has_request_marks;
     assert!(!has_marks(&session));
     for _ in 0..10 {
         send_request(&mut session, Request::put("name", "ann"));

@@ -60,13 +60,13 @@ fn look_ahead_predicts_messages_without_moving_session() {
     let ahead = quorum_view::replication::ValueLabeller::new("name", true)
         .labelled_look_ahead(&session, SECOND);
     assert_eq!((session.position(), session.trace_hash()), before);
-    assert!(ahead.flights.len() > 10);
-    let ids: Vec<_> = ahead.flights.iter().map(|flight| flight.id).collect();
+    assert!(ahead.messages.len() > 10);
+    let ids: Vec<_> = ahead.messages.iter().map(|flight| flight.id).collect();
     assert!(
         ids.is_sorted_by(|a, b| a < b),
         "not strictly sorted: {ids:?}"
     );
-    let mut coming = ahead.flights.iter();
+    let mut coming = ahead.messages.iter();
     let mut next = coming.next();
     while let Some(flight) = next {
         assert!(session.step() && session.now().0 <= SECOND);
@@ -77,7 +77,7 @@ fn look_ahead_predicts_messages_without_moving_session() {
                 &quorum_view::narrator::narrate(&session),
                 &mut Default::default(),
             )
-            .messages;
+            .messages_in_flight;
         while next.is_some_and(|next| sent.contains(next)) {
             next = coming.next();
         }
@@ -103,7 +103,7 @@ fn look_ahead_after_seek_follows_recorded_actions() {
     session.seek(start);
     let flights = quorum_view::replication::ValueLabeller::new("name", true)
         .labelled_look_ahead(&session, 10_000)
-        .flights;
+        .messages;
     assert!(flights.iter().any(|flight| flight.label.contains("joe")));
 }
 
@@ -114,7 +114,7 @@ fn status_names_first_member_to_time_out() {
     let first = frame
         .members
         .iter()
-        .min_by_key(|member| member.timer.expect("followers have timers").fires)
+        .min_by_key(|member| member.timer.expect("followers have timers").expires_at)
         .unwrap();
     assert_eq!(
         Names::default().plain_text(&frame.status_line),
@@ -123,8 +123,8 @@ fn status_names_first_member_to_time_out() {
             first.name
         )
     );
-    assert_eq!(frame.vitals.leader, None);
-    assert!(frame.members.iter().all(|m| m.note == "follower"));
+    assert_eq!(frame.health.leader, None);
+    assert!(frame.members.iter().all(|m| m.status_label == "follower"));
 }
 
 #[test]
@@ -133,8 +133,8 @@ fn election_timers_share_one_scale_and_fit_it() {
         let frame = frame(&session(9, seed));
         for member in &frame.members {
             let timer = member.timer.unwrap();
-            assert_eq!(timer.scale_us, 300_000);
-            let length = timer.fires.since(timer.started);
+            assert_eq!(timer.max_timeout_us, 300_000);
+            let length = timer.expires_at.since(timer.started);
             assert!((150_000..=300_000).contains(&length), "{length}");
         }
     }
@@ -168,7 +168,7 @@ fn late_pre_vote_responses_do_not_count_as_votes() {
     let is_candidate = |m: &&quorum_view::MemberView| m.role == RoleView::Candidate;
     let candidate = fresh.members.iter().find(is_candidate).unwrap();
     let late = fresh
-        .messages
+        .messages_in_flight
         .iter()
         .any(|flight| flight.label == "✓ pre-vote");
     assert!(late, "a pre-vote response must still be in flight");
@@ -227,7 +227,7 @@ fn crashed_member_is_counted_as_down_and_as_behind_after_its_restart() {
 fn recent_events_omit_heartbeats() {
     let mut session = cluster(3, 1);
     session.advance(5 * SECOND);
-    let recent = frame(&session).recent;
+    let recent = frame(&session).recent_events;
     assert!(!recent.is_empty());
     assert!(recent.iter().all(|event| {
         !Names::default()
@@ -294,16 +294,19 @@ fn status_line_narrates_each_phase_of_a_write() {
 fn vitals_show_remaining_fault_tolerance() {
     let mut session = cluster(5, 1);
     let leader = leader(&session);
-    assert_eq!(frame(&session).vitals.fault_tolerance(), Some(2));
-    assert_eq!(frame(&session).vitals.leader, Some(leader));
+    assert_eq!(frame(&session).health.fault_tolerance(), Some(2));
+    assert_eq!(frame(&session).health.leader, Some(leader));
     let others: Vec<NodeId> = (1..=5).map(NodeId).filter(|id| *id != leader).collect();
     for (crashed, left) in others.iter().zip([Some(1), Some(0), None]) {
         session.act(Action::Crash { member: *crashed }).unwrap();
-        assert_eq!(frame(&session).vitals.fault_tolerance(), left);
+        assert_eq!(frame(&session).health.fault_tolerance(), left);
     }
     let frame = frame(&session);
     let crashed = &frame.members[others[0].0 as usize - 1];
-    assert_eq!((crashed.role, crashed.note), (RoleView::Crashed, "crashed"));
+    assert_eq!(
+        (crashed.role, crashed.status_label),
+        (RoleView::Crashed, "crashed")
+    );
     assert!(crashed.timer.is_none());
 }
 
@@ -311,36 +314,36 @@ fn vitals_show_remaining_fault_tolerance() {
 fn partition_shows_groups_and_lost_messages() {
     let mut session = cluster(5, 1);
     let leader = leader(&session);
-    assert_eq!(frame(&session).groups.len(), 1);
+    assert_eq!(frame(&session).partition_groups.len(), 1);
     let other = NodeId(if leader == NodeId(1) { 2 } else { 1 });
     let mut small = vec![leader, other];
     small.sort();
     let groups = vec![small.clone()];
     session.act(Action::Partition { groups }).unwrap();
-    assert_eq!(frame(&session).groups[1], small);
+    assert_eq!(frame(&session).partition_groups[1], small);
     assert!(
         Names::default()
             .plain_text(&frame(&session).status_line)
             .starts_with(&format!("The leader, infra{leader}, reaches only 2 of 5"))
     );
     let lost = step_until(&mut session, "a lost message", |frame| {
-        !frame.losses.is_empty()
+        !frame.lost_messages.is_empty()
     });
-    assert_eq!(lost.losses[0].reason, "link cut");
+    assert_eq!(lost.lost_messages[0].reason, "link cut");
     // Lose a write on a link that has already lost a heartbeat.
     put(&mut session, leader, "joe");
     let twice = step_until(&mut session, "two losses on one link", |frame| {
         let link = |index: usize| {
-            let flight = &frame.losses[index].flight;
+            let flight = &frame.lost_messages[index].message;
             (flight.from, flight.to)
         };
-        let last = frame.losses.len().saturating_sub(1);
+        let last = frame.lost_messages.len().saturating_sub(1);
         (0..last).any(|index| link(index) == link(last))
     });
     let mut named = std::collections::BTreeSet::new();
-    for loss in twice.losses.iter().rev() {
-        let first = named.insert(format!("{:?} {:?}", loss.flight.from, loss.flight.to));
-        let name = &loss.flight.label;
+    for loss in twice.lost_messages.iter().rev() {
+        let first = named.insert(format!("{:?} {:?}", loss.message.from, loss.message.to));
+        let name = &loss.message.label;
         assert_eq!(
             !name.is_empty(),
             first,
@@ -357,7 +360,7 @@ fn partition_shows_groups_and_lost_messages() {
             || frame.members[leader.0 as usize - 1].role != RoleView::Leader
     });
     let old = &two.members[leader.0 as usize - 1];
-    assert!(old.role != RoleView::Leader || old.note == "stale leader");
+    assert!(old.role != RoleView::Leader || old.status_label == "stale leader");
 }
 
 #[test]
@@ -399,10 +402,17 @@ fn timed_out_write_is_unknown_and_timed_out_read_fails() {
 fn granted_vote_has_its_own_message_shape() {
     let mut session = session(3, 1);
     let votes = step_until(&mut session, "a vote in flight", |frame| {
-        frame.messages.iter().any(|flight| flight.label == "✓ vote")
+        frame
+            .messages_in_flight
+            .iter()
+            .any(|flight| flight.label == "✓ vote")
     });
-    let vote = votes.messages.iter().find(|f| f.label == "✓ vote").unwrap();
-    assert_eq!(vote.shape, MessageShape::Granted);
+    let vote = votes
+        .messages_in_flight
+        .iter()
+        .find(|f| f.label == "✓ vote")
+        .unwrap();
+    assert_eq!(vote.shape, MessageShape::Success);
     assert!(vote.sent <= votes.time && votes.time <= vote.arrives);
 }
 
@@ -434,7 +444,7 @@ fn start_separate_cluster(session: &mut Session, machine: NodeId) {
 fn vitals_describe_the_largest_cluster() {
     let mut session = cluster(3, 7);
     let leader = leader(&session);
-    let before = frame(&session).vitals;
+    let before = frame(&session).health;
     let other = followers(&session)[0];
     start_separate_cluster(&mut session, other);
     let after = frame(&session);
@@ -442,8 +452,8 @@ fn vitals_describe_the_largest_cluster() {
     let lone = after.members.iter().find(|view| view.id == lone).unwrap();
     assert!(lone.term > before.term && lone.revision > before.revision);
     assert_eq!(lone.role, RoleView::Leader);
-    assert_eq!(lone.note, "leader", "the leader of its own cluster");
-    let vitals = after.vitals;
+    assert_eq!(lone.status_label, "leader", "the leader of its own cluster");
+    let vitals = after.health;
     assert_eq!((vitals.term, vitals.leader), (before.term, Some(leader)));
     assert_eq!(vitals.revision, before.revision);
     assert_eq!((vitals.voters, vitals.reachable), (3, 2));

@@ -23,7 +23,7 @@ const MIN_RETRY_INTERVAL_US: u64 = 1_000_000;
 /// The addition or removal of one member.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct MembershipChange {
-    cluster: u64,
+    cluster_id: u64,
     name: String,
     kind: Kind,
 }
@@ -61,7 +61,7 @@ impl MembershipChange {
     /// # Errors
     /// Returns a sentence for the user if the simulation can't have another member.
     pub fn add(world: &World) -> Result<MembershipChange, String> {
-        let cluster = world.main_cluster().unwrap_or_default();
+        let cluster_id = world.main_cluster().unwrap_or_default();
         let members = world.membership();
         if members.len() >= MAX_MEMBERS {
             return Err(tr!("membership.full", most = MAX_MEMBERS));
@@ -73,7 +73,7 @@ impl MembershipChange {
         while urls().any(|url| quorum_cluster::machine_listening_at(url) == Some(machine)) {
             machine.0 += 1;
         }
-        let launch = Box::new(if world.members_of(cluster).any(Member::uses_tls) {
+        let launch = Box::new(if world.members_of(cluster_id).any(Member::uses_tls) {
             Launch::control_plane(machine, MAX_MEMBERS)
         } else {
             Launch::for_machine(machine, world.options())
@@ -84,7 +84,7 @@ impl MembershipChange {
         possible.map_err(|error| Names::from_world(world).localize(&error))?;
         let kind = Kind::Add { machine, peer_url };
         Ok(MembershipChange {
-            cluster,
+            cluster_id,
             name,
             kind,
         })
@@ -98,10 +98,10 @@ impl MembershipChange {
         let name = world.display_name(member);
         let owner = world.member(member).map(Member::data_dir_owner);
         let owner = owner.ok_or_else(|| tr!("look.absent", member = name))?;
-        let (cluster, etcd_id) = (owner.cluster, owner.member);
+        let (cluster_id, etcd_id) = (owner.cluster, owner.member);
         let kind = Kind::Remove { member, etcd_id };
         Ok(MembershipChange {
-            cluster,
+            cluster_id,
             name,
             kind,
         })
@@ -118,7 +118,7 @@ impl MembershipChange {
     /// Chooses the member that gets the request: `preferred`, unless another is more likely to respond. Returns `None`
     /// if no member is running.
     pub fn endpoint<'a>(&self, world: &'a World, preferred: NodeId) -> Option<&'a Member> {
-        let (conf, leader) = (world.conf_state(), world.leader_of(self.cluster));
+        let (conf, leader) = (world.conf_state(), world.leader_of(self.cluster_id));
         let suitability = |member: &&Member| {
             let id = member.id();
             [
@@ -131,7 +131,7 @@ impl MembershipChange {
             ]
         };
         let running = world
-            .members_of(self.cluster)
+            .members_of(self.cluster_id)
             .filter(|it| it.server().is_some());
         running.max_by_key(|it| (suitability(it), std::cmp::Reverse(it.id())))
     }
@@ -172,7 +172,7 @@ impl MembershipChange {
     /// preceded it.
     pub fn next_step(&self, session: &Session, earlier_operations: usize) -> NextStep {
         let world = session.world();
-        let mut servers = world.members_of(self.cluster).filter_map(Member::server);
+        let mut servers = world.members_of(self.cluster_id).filter_map(Member::server);
         if let Some(step) = servers.find_map(|it| self.completion(world, it.membership())) {
             return step;
         }

@@ -14,10 +14,10 @@ use quorum_timeline::Certainty;
 pub enum CertaintyViolation {
     /// The member committed the entry at this index too early: according to [`Certainty`], a future leader could still
     /// overwrite the entry.
-    Early(NodeId, Index),
+    CommittedTooEarly(NodeId, Index),
     /// The member was elected leader without the entry at this index, although [`Certainty`] had concluded that the
     /// entry could no longer be lost.
-    Lost(NodeId, Index),
+    CertainEntryLost(NodeId, Index),
 }
 
 /// A checker that tests [`Certainty`], the analysis of which log entries can no longer be lost. Members must commit
@@ -46,7 +46,7 @@ impl CertaintyChecker {
             }
             match event {
                 Event::Committed { index } if *index > last => {
-                    Some(CertaintyViolation::Early(*member, *index))
+                    Some(CertaintyViolation::CommittedTooEarly(*member, *index))
                 }
                 // Ignore a delayed election win in an older term: such a leader can no longer overwrite the entry.
                 Event::RoleChanged {
@@ -58,7 +58,7 @@ impl CertaintyChecker {
                     let has_entry = node
                         .term_at(last)
                         .map_or(last < node.last_index(), |it| it == term);
-                    (!has_entry).then_some(CertaintyViolation::Lost(*member, last))
+                    (!has_entry).then_some(CertaintyViolation::CertainEntryLost(*member, last))
                 }
                 _ => None,
             }

@@ -15,18 +15,18 @@ pub(super) const MAX_ELECTION_TIMEOUTS: u64 = 20;
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub enum Failure {
     /// A checker found a violation of a safety property.
-    Violated(Box<Violation>),
+    SafetyViolation(Box<Violation>),
     /// Quorum's [`Certainty`](quorum_timeline::Certainty) analysis gave a wrong result. The analysis computes which log
     /// entries can no longer be lost, and a commit or an election in this run contradicted it.
-    Uncertain(CertaintyViolation),
+    CertaintyViolation(CertaintyViolation),
     /// The caller's own failure condition was met: the predicate passed to
     /// [`play_with_predicate`](super::play_with_predicate) returned `true`.
     PredicateMatched,
     /// The linearizability check was inconclusive, for example because its search for a valid order of operations
     /// exceeded its budget.
-    Undecided,
+    LinearizabilityInconclusive,
     /// A liveness failure: the cluster made no progress after all faults were healed.
-    Stuck(LivenessFailure),
+    LivenessFailure(LivenessFailure),
     /// The simulator itself panicked with this message.
     Panicked(String),
 }
@@ -36,8 +36,10 @@ impl Failure {
     /// same property, and liveness failures must have the same [`Stuck`] variant.
     pub fn is_same_kind(&self, other: &Failure) -> bool {
         match (self, other) {
-            (Failure::Violated(one), Failure::Violated(other)) => one.property == other.property,
-            (Failure::Stuck(one), Failure::Stuck(other)) => {
+            (Failure::SafetyViolation(one), Failure::SafetyViolation(other)) => {
+                one.property == other.property
+            }
+            (Failure::LivenessFailure(one), Failure::LivenessFailure(other)) => {
                 discriminant(one) == discriminant(other)
             }
             _ => discriminant(self) == discriminant(other),
@@ -48,24 +50,24 @@ impl Failure {
 impl fmt::Display for Failure {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         match self {
-            Failure::Violated(violation) => violation.fmt(f),
-            Failure::Uncertain(CertaintyViolation::Early(member, index)) => {
+            Failure::SafetyViolation(violation) => violation.fmt(f),
+            Failure::CertaintyViolation(CertaintyViolation::CommittedTooEarly(member, index)) => {
                 write!(
                     f,
                     "{member} considered entry {index} committed while it could still be lost"
                 )
             }
-            Failure::Uncertain(CertaintyViolation::Lost(member, index)) => {
+            Failure::CertaintyViolation(CertaintyViolation::CertainEntryLost(member, index)) => {
                 write!(
                     f,
                     "entry {index} was certain to survive, but {member} was elected without it"
                 )
             }
             Failure::PredicateMatched => f.write_str("the forbidden condition occurred"),
-            Failure::Undecided => f.write_str(
+            Failure::LinearizabilityInconclusive => f.write_str(
                 "the linearizability check was inconclusive: it exceeded its step budget",
             ),
-            Failure::Stuck(stuck) => stuck.fmt(f),
+            Failure::LivenessFailure(failure) => failure.fmt(f),
             Failure::Panicked(message) => write!(f, "the simulator panicked: {message}"),
         }
     }
@@ -80,7 +82,7 @@ pub enum LivenessFailure {
         members: String,
     },
     /// Some client requests got no response.
-    Unanswered {
+    RequestsTimedOut {
         /// The number of client requests that timed out or were still pending after all faults were healed.
         requests: usize,
     },
@@ -103,7 +105,7 @@ impl fmt::Display for LivenessFailure {
                 f,
                 "still no leader {MAX_ELECTION_TIMEOUTS} election timeouts after all faults ended: {members}"
             ),
-            LivenessFailure::Unanswered { requests } => write!(
+            LivenessFailure::RequestsTimedOut { requests } => write!(
                 f,
                 "{requests} requests got no response after all faults ended"
             ),
@@ -140,7 +142,7 @@ mod tests {
                 earlier,
                 later,
             };
-            Failure::Violated(violation.into())
+            Failure::SafetyViolation(violation.into())
         };
         let [one, other] = [Property::ElectionSafety, Property::FreshAnswers].map(violated);
         assert!(one.is_same_kind(&one) && !one.is_same_kind(&other));

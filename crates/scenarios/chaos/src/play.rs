@@ -97,9 +97,9 @@ pub fn replay_with_predicate(
 fn finish_with_recovery(mut run: CheckedRun<'_>) -> Outcome {
     run.end_schedule();
     if run.failure.is_none()
-        && let Err(stuck) = recover(&mut run)
+        && let Err(liveness_failure) = recover(&mut run)
     {
-        run.fail(Failure::Stuck(stuck));
+        run.fail(Failure::LivenessFailure(liveness_failure));
     }
     run.into_outcome()
 }

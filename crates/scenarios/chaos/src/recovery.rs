@@ -73,7 +73,7 @@ pub(super) fn recover(run: &mut CheckedRun<'_>) -> Result<(), LivenessFailure> {
     let all_ended = run.wait_until(max_wait_us, no_pending_requests) && all_ended;
     let requests = run.timeout_count() + run.world.pending_operations().count();
     if !old_requests_ended || !all_ended || requests > 0 {
-        return Err(LivenessFailure::Unanswered { requests });
+        return Err(LivenessFailure::RequestsTimedOut { requests });
     }
     if !run.wait_until(max_wait_us, logs_converged) {
         let members = describe_nodes(&run.world, |node| {

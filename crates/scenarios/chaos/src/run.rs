@@ -138,13 +138,13 @@ impl<'a> CheckedRun<'a> {
         }
         let violations = self.checker.observe(&events, &self.world);
         if let Some(first) = violations.first() {
-            self.fail(Failure::Violated(Box::new(first.clone())));
+            self.fail(Failure::SafetyViolation(Box::new(first.clone())));
         }
         if let Some(violation) = self.certainty_checker.observe(&events, &self.world) {
-            self.fail(Failure::Uncertain(violation));
+            self.fail(Failure::CertaintyViolation(violation));
         }
         if self.checker.undecided_count() > 0 {
-            self.fail(Failure::Undecided);
+            self.fail(Failure::LinearizabilityInconclusive);
         }
         self.check_failure_predicate(&events, &violations);
     }

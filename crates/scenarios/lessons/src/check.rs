@@ -149,17 +149,17 @@ fn check_goals(
     let goals = &task.goals;
     // The session has a single branch: the lesson's.
     debug_assert_eq!(session.current_branch(), played.branch);
-    session.seek_position(played_step.from);
+    session.seek_position(played_step.start);
     let mut tracker = GoalTracker::new(session);
-    tracker.update(session, goals, &played_step.names);
+    tracker.update(session, goals, &played_step.name_bindings);
     if tracker.reached_count() > 0 {
         let goal = &goals[0].condition.text;
         let message = format!("this goal is already met when the task starts: {goal}");
         return Some(Lint::at_step(step, message));
     }
     if let Some(until) = &task.frozen_until {
-        session.seek(played_step.from.time);
-        if !until.holds(session.moment(), &played_step.names) {
+        session.seek(played_step.start.time);
+        if !until.holds(session.moment(), &played_step.name_bindings) {
             let until = &until.text;
             let message =
                 format!("time is frozen, but the script needs it to advance to reach: {until}");
@@ -167,7 +167,7 @@ fn check_goals(
         }
     }
     session.seek_position(played_step.stop);
-    tracker.update(session, goals, &played_step.names);
+    tracker.update(session, goals, &played_step.name_bindings);
     let missed = &goals.get(tracker.reached_count())?.condition.text;
     let message = format!("the script does not reach this goal: {missed}");
     Some(Lint::at_step(step, message))

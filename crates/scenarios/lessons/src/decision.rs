@@ -15,9 +15,9 @@ pub struct PlayedDecision {
     /// The member that decides.
     pub member: NodeId,
     /// The last position in the run before the member decides.
-    pub moment: Position,
+    pub position: Position,
     /// The delivery of the message that the member must decide on, or `None` if a timer triggers the decision.
-    pub arrival: Option<TraceEvent>,
+    pub triggering_delivery: Option<TraceEvent>,
 }
 
 /// A replay of a lesson step's script with one Raft rule disabled.
@@ -45,8 +45,10 @@ impl DecisionQuestion {
     /// Finds the position in the run at which the member decides. `session` must hold the run of the lesson step.
     pub(super) fn locate(&self, played: &PlayedStep, session: &Session) -> Option<PlayedDecision> {
         let mut session = session.clone();
-        session.seek_position(played.from);
-        let member = self.member.resolve(session.world(), &played.names)?;
+        session.seek_position(played.start);
+        let member = self
+            .member
+            .resolve(session.world(), &played.name_bindings)?;
         let prior_events = session.trace().len();
         let rules = self.broken_rule_by_choice.iter().flatten();
         let runs = rules.filter_map(|rule| RuleOffRun::play(*rule, played.stop, &session));
@@ -60,8 +62,8 @@ impl DecisionQuestion {
         let before = first.as_ref().map(|first| first.seek_before(&mut session));
         Some(PlayedDecision {
             member,
-            moment: before.map_or(played.from, |before| before.max(played.from)),
-            arrival: first.and_then(|first| first.triggering_delivery),
+            position: before.map_or(played.start, |before| before.max(played.start)),
+            triggering_delivery: first.and_then(|first| first.triggering_delivery),
         })
     }
 }
@@ -97,20 +99,20 @@ impl RuleOffRun {
         let stop = session.position();
         let choices = step.question.iter().flat_map(|question| &question.choices);
         let feedback: Vec<Vec<Highlight>> = choices
-            .map(|choice| resolve_highlights(&choice.feedback, session, &original.names))
+            .map(|choice| resolve_highlights(&choice.feedback, session, &original.name_bindings))
             .collect();
         let mut actions = session.recording().actions;
         actions.retain(|it| !it.action.is_scheduling_decision());
         actions.drain(..actions.len().saturating_sub(original.actions.len()));
-        let from = match &self.divergence {
+        let start = match &self.divergence {
             Some(divergence) => divergence.seek_before(session),
-            None => original.from.min(stop),
+            None => original.start.min(stop),
         };
         PlayedStep {
-            from,
+            start,
             stop,
             end: stop,
-            moments: Vec::new(),
+            key_moments: Vec::new(),
             actions,
             feedback,
             ..original.clone()
@@ -127,9 +129,9 @@ fn advance_to_equivalent_position(
     Position { step, time }: Position,
 ) {
     let events = other.branch_trace().between(time, time.after(1));
-    let wanted = events.take_while(|event| event.step <= step).count();
+    let target_count = events.take_while(|event| event.step <= step).count();
     let is_behind =
-        |session: &Session| session.trace().between(time, time.after(1)).count() < wanted;
+        |session: &Session| session.trace().between(time, time.after(1)).count() < target_count;
     while is_behind(session) && session.world().next_time().is_some_and(|next| next <= time) {
         session.step();
     }
@@ -139,11 +141,11 @@ fn advance_to_equivalent_position(
 }
 
 impl Divergence {
-    fn between(with: &Session, without: &Session, stop: Position) -> Option<Divergence> {
-        let ours: Vec<&TraceEvent> = { with.branch_trace().iter() }
+    fn between(original: &Session, rule_off: &Session, stop: Position) -> Option<Divergence> {
+        let ours: Vec<&TraceEvent> = { original.branch_trace().iter() }
             .take_while(|event| event.step <= stop.step)
             .collect();
-        let theirs: Vec<&TraceEvent> = without.branch_trace().iter().collect();
+        let theirs: Vec<&TraceEvent> = rule_off.branch_trace().iter().collect();
         let pairs = ours.iter().zip(&theirs);
         let same = pairs
             .take_while(|(ours, theirs)| (ours.time, &ours.fact) == (theirs.time, &theirs.fact))

@@ -53,8 +53,8 @@ enum AttemptOutcome {
 
 fn lint_attempts(step: &Step, results: &[AttemptOutcome]) -> Option<Lint> {
     let goals = &step.task.as_ref()?.goals;
-    let count = |wanted: fn(&AttemptOutcome) -> bool| {
-        results.iter().filter(|result| wanted(result)).count()
+    let count = |predicate: fn(&AttemptOutcome) -> bool| {
+        results.iter().filter(|result| predicate(result)).count()
     };
     let failed = count(|result| matches!(result, AttemptOutcome::MissedGoal(_)));
     let brief = count(|result| *result == AttemptOutcome::SolvedBriefly);
@@ -81,8 +81,11 @@ fn lint_attempts(step: &Step, results: &[AttemptOutcome]) -> Option<Lint> {
 fn simulate_attempt(student: u64, guide: &Guide, session: &Session, step: &Step) -> AttemptOutcome {
     let (mut guide, mut session) = (guide.clone(), session.clone());
     let script = guide.lesson().script.clone();
-    let mut runner =
-        Runner::new_at_statement(script, step.script.start, guide.played_step().names.clone());
+    let mut runner = Runner::new_at_statement(
+        script,
+        step.script.start,
+        guide.played_step().name_bindings.clone(),
+    );
     let mut delay_us = 0;
     advance_until_frozen(student * START_STAGGER_US, &mut guide, &mut session);
     while runner.statement_index() < step.script.end && guide.phase() == StepPhase::Solving {
@@ -118,7 +121,7 @@ fn simulate_attempt(student: u64, guide: &Guide, session: &Session, step: &Step)
     }
     session.advance(MIN_GOAL_HOLD_US);
     let last = guide.task().and_then(|task| task.goals.last());
-    let names = &guide.played_step().names;
+    let names = &guide.played_step().name_bindings;
     if last.is_some_and(|goal| goal.condition.holds(session.moment(), names)) {
         AttemptOutcome::Solved
     } else {

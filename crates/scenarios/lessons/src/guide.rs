@@ -113,7 +113,7 @@ impl Guide {
         played.branch = self.played_lesson.branch;
         let bounds = |played: &PlayedLesson| -> Vec<(Position, Position)> {
             let steps = played.steps.iter();
-            steps.map(|step| (step.from, step.stop)).collect()
+            steps.map(|step| (step.start, step.stop)).collect()
         };
         if bounds(&played) != bounds(&self.played_lesson) {
             return SwitchOutcome::Rejected;
@@ -169,7 +169,7 @@ impl Guide {
     pub fn text(&self) -> HighlightedText<'_> {
         HighlightedText {
             text: &self.step().text,
-            highlights: &self.played_step().text,
+            highlights: &self.played_step().text_highlights,
         }
     }
 
@@ -196,7 +196,7 @@ impl Guide {
 
     /// Returns the number of moves (actions) the student has made in the current task, excluding any that were rewound.
     pub fn move_count(&self, session: &Session) -> usize {
-        let (from, now) = (self.played_step().from, session.position());
+        let (from, now) = (self.played_step().start, session.position());
         let count = |run: &Recording, until: Position| {
             let actions = run
                 .actions
@@ -249,7 +249,11 @@ impl Guide {
             }
             StepPhase::Reading | StepPhase::Asking | StepPhase::Solving => {
                 let played = self.played_step();
-                played.text.iter().chain(&played.question).collect()
+                played
+                    .text_highlights
+                    .iter()
+                    .chain(&played.question_highlights)
+                    .collect()
             }
             StepPhase::Stopped => {
                 let feedback = self.feedback().into_iter();

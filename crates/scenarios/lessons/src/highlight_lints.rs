@@ -18,12 +18,15 @@ pub(super) fn lint_hidden_highlights(
     played: &PlayedStep,
     session: &mut Session,
 ) -> Vec<Lint> {
-    let first = played.text.iter().chain(&played.question);
-    let replies = played.feedback.iter().flatten();
+    let first = played
+        .text_highlights
+        .iter()
+        .chain(&played.question_highlights);
+    let feedback = played.feedback.iter().flatten();
     let mut lints = Vec::new();
     for (at, highlights) in [
-        (played.from, first.collect::<Vec<_>>()),
-        (played.stop, replies.collect()),
+        (played.start, first.collect::<Vec<_>>()),
+        (played.stop, feedback.collect()),
     ] {
         session.seek_position(at);
         let world = session.world();

@@ -72,10 +72,10 @@ impl Homework {
             format!("e{number}={}", text.replace(SEPARATOR, ""))
         });
         let body = runs.chain(explanations).collect::<Vec<_>>().join("\0");
-        let by = percent_encode(&sanitize_name(&self.by));
+        let student = percent_encode(&sanitize_name(&self.by));
         let lesson = percent_encode(&self.lesson);
         let body = link_codec::write(body.as_bytes());
-        format!("#by={by}&lesson={lesson}&{STUDENT_WORK_PARAM}={body}")
+        format!("#by={student}&lesson={lesson}&{STUDENT_WORK_PARAM}={body}")
     }
 
     /// Encodes the homework as a URL fragment.

@@ -93,15 +93,15 @@ impl Step {
     }
 
     /// Returns the takeaway that ends the step. Only a decision question can have one.
-    pub fn moral(&self) -> Option<&Moral> {
-        self.decision.as_ref()?.moral.as_ref()
+    pub fn takeaway(&self) -> Option<&Takeaway> {
+        self.decision.as_ref()?.takeaway.as_ref()
     }
 
     /// Returns the step's main text, quiz question, answer feedback and hints, in that order.
     pub fn texts(&self) -> impl Iterator<Item = &Text> {
         let quiz = self.question.iter().flat_map(|question| {
-            let replies = question.choices.iter().map(|choice| &choice.feedback);
-            [&question.text].into_iter().chain(replies)
+            let feedback = question.choices.iter().map(|choice| &choice.feedback);
+            [&question.text].into_iter().chain(feedback)
         });
         let hints = self.task.iter().flat_map(|task| &task.hints);
         [&self.text].into_iter().chain(quiz).chain(hints)
@@ -109,9 +109,13 @@ impl Step {
 
     /// Returns the UI parts that the step's texts highlight or its task needs.
     pub fn ui_parts(&self) -> impl Iterator<Item = UiPart> {
-        let needed = self.task.iter().flat_map(|task| &task.show).copied();
-        let marks = self.texts().flat_map(|text| &text.highlight_targets);
-        let mentioned = marks.filter_map(|mark| match mark {
+        let needed = self
+            .task
+            .iter()
+            .flat_map(|task| &task.required_parts)
+            .copied();
+        let targets = self.texts().flat_map(|text| &text.highlight_targets);
+        let mentioned = targets.filter_map(|target| match target {
             HighlightTarget::Part(part) => Some(*part),
             HighlightTarget::Entry(_) => Some(UiPart::Log),
             _ => None,
@@ -142,7 +146,7 @@ pub struct Choice {
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct Task {
     /// The UI parts that the task needs. They stay open in later steps.
-    pub show: Vec<UiPart>,
+    pub required_parts: Vec<UiPart>,
     /// The task's goals; never empty. They must be reached in order, and a reached goal stays reached.
     pub goals: Vec<Goal>,
     pub hints: Vec<Text>,
@@ -166,12 +170,12 @@ pub struct DecisionQuestion {
     pub(super) member: Target,
     /// For each quiz answer, the Raft rule that it breaks, if any. Choosing the answer disables that rule.
     pub(super) broken_rule_by_choice: Vec<Option<Rule>>,
-    pub(super) moral: Option<Moral>,
+    pub(super) takeaway: Option<Takeaway>,
 }
 
 /// The takeaway that ends a decision question: `**I vote once in a term.** A term has one leader at most.`
 #[derive(Clone, PartialEq, Eq, Debug)]
-pub struct Moral {
+pub struct Takeaway {
     /// The Raft rule, phrased in the first person as the member would state it.
     pub rule: Vec<StyledSpan>,
     /// The safety property that the Raft rule protects.

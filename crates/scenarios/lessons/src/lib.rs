@@ -54,7 +54,7 @@ pub use from_script::{is_script, script_to_lesson_markdown};
 pub use guide::{ForwardLabel, Guide, GuideEvent, HintOutcome, StepPhase, SwitchOutcome};
 pub use highlight::{HighlightTarget, UiPart};
 pub use homework_link::{Homework, MAX_EXPLANATION_CHARS};
-pub use lesson::{Choice, DecisionQuestion, Goal, Lesson, Moral, Puzzle, Question, Step, Task};
+pub use lesson::{Choice, DecisionQuestion, Goal, Lesson, Puzzle, Question, Step, Takeaway, Task};
 pub use lint::Lint;
 pub use parser::{MAX_HIGHLIGHTS, MAX_LESSON_BYTES};
 pub use play::{

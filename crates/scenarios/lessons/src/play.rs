@@ -22,7 +22,7 @@ pub struct PlayedLesson {
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct PlayedStep {
     /// The position at which the step's text is shown.
-    pub from: Position,
+    pub start: Position,
     /// The position at which playback pauses for quiz feedback: after the first script block in the step's Markdown.
     pub stop: Position,
     /// The position at which the next step starts.
@@ -32,19 +32,19 @@ pub struct PlayedStep {
     pub stable_duration_us: u64,
     /// The positions in this step at which a `wait until` statement or a request without `via` finished waiting. The UI
     /// may slow playback just before each one.
-    pub moments: Vec<Position>,
+    pub key_moments: Vec<Position>,
     /// The script's actions between `from` and `stop`. In a step with a task, they are the reference solution.
     pub actions: Vec<RecordedAction>,
     /// The resolved highlights of the step's main text.
-    pub text: Vec<Highlight>,
+    pub text_highlights: Vec<Highlight>,
     /// The resolved highlights of the step's quiz question.
-    pub question: Vec<Highlight>,
+    pub question_highlights: Vec<Highlight>,
     /// The resolved highlights of each of the task's hints.
-    pub hints: Vec<Vec<Highlight>>,
+    pub hint_highlights: Vec<Vec<Highlight>>,
     /// The highlights of each quiz answer's feedback, resolved against the cluster's state at the position `stop`.
     pub feedback: Vec<Vec<Highlight>>,
     /// The script's `let` variables at the start of the step, each bound to a cluster member.
-    pub names: NameBindings,
+    pub name_bindings: NameBindings,
 }
 
 /// A lesson text together with its resolved highlights.
@@ -61,9 +61,9 @@ impl PlayedStep {
         &'a self,
         step: &'a Step,
     ) -> impl Iterator<Item = HighlightedText<'a>> {
-        let question = step.question.iter().map(|_| &self.question);
-        let halos = [&self.text].into_iter().chain(question);
-        let halos = halos.chain(&self.feedback).chain(&self.hints);
+        let question = step.question.iter().map(|_| &self.question_highlights);
+        let halos = [&self.text_highlights].into_iter().chain(question);
+        let halos = halos.chain(&self.feedback).chain(&self.hint_highlights);
         let pair = |(text, highlights): (&'a Text, &'a Vec<Highlight>)| HighlightedText {
             text,
             highlights,
@@ -98,15 +98,15 @@ pub fn play(lesson: &Lesson) -> Result<(Session, PlayedLesson), Failure> {
 /// Like [`play`], but rewinds to step `wanted`. The returned session simulates the cluster that this step uses.
 pub(super) fn play_and_seek_to_step(
     lesson: &Lesson,
-    wanted: usize,
+    target_step: usize,
 ) -> Result<(Session, PlayedLesson), Failure> {
     let mut runner = Runner::new(lesson.script.clone());
     let session = lesson.script.session(None);
     let mut session = session.map_err(|error| start_failure(lesson, error.to_string()))?;
     let (mut steps, mut saved) = (Vec::new(), None);
     for (index, step) in lesson.steps.iter().enumerate() {
-        let is_over = index > wanted
-            && lesson.cluster_start_index(index) != lesson.cluster_start_index(wanted);
+        let is_over = index > target_step
+            && lesson.cluster_start_index(index) != lesson.cluster_start_index(target_step);
         if is_over && saved.is_none() {
             saved = Some(session.clone());
         }
@@ -117,8 +117,8 @@ pub(super) fn play_and_seek_to_step(
     run_statements(0..usize::MAX, &mut runner, &mut session)?;
     let mut session = saved.unwrap_or(session);
     let branch = session.current_branch();
-    if let Some(played) = steps.get(wanted) {
-        session.seek_position(played.from);
+    if let Some(played) = steps.get(target_step) {
+        session.seek_position(played.start);
     }
     Ok((session, PlayedLesson { branch, steps }))
 }
@@ -174,36 +174,36 @@ fn play_step(
     runner: &mut Runner,
     session: &mut Session,
 ) -> Result<PlayedStep, Failure> {
-    let (from, names) = (session.position(), runner.names().clone());
+    let (start, name_bindings) = (session.position(), runner.names().clone());
     let calm_us = stable_duration_us(session);
-    let resolve = |text: &Text| resolve_highlights(text, session, &names);
-    let text = resolve(&step.text);
+    let resolve = |text: &Text| resolve_highlights(text, session, &name_bindings);
+    let text_highlights = resolve(&step.text);
     let question = step.question.as_ref();
     let prompt = question.map(|question| resolve(&question.text));
     let hints = step.task.iter().flat_map(|task| &task.hints);
-    let hints = hints.map(resolve).collect();
-    let mut moments = run_statements(step.script.clone(), runner, session)?;
+    let hint_highlights = hints.map(resolve).collect();
+    let mut key_moments = run_statements(step.script.clone(), runner, session)?;
     let stop = session.position();
     let mut actions = session.recording().actions;
-    actions.retain(|it| it.step > from.step && !it.action.is_scheduling_decision());
+    actions.retain(|it| it.step > start.step && !it.action.is_scheduling_decision());
     let choices = question.into_iter().flat_map(|question| &question.choices);
     let replies =
         choices.map(|choice| resolve_highlights(&choice.feedback, session, runner.names()));
     let feedback = replies.collect();
-    moments.extend(run_statements(step.continuation.clone(), runner, session)?);
-    moments.dedup();
+    key_moments.extend(run_statements(step.continuation.clone(), runner, session)?);
+    key_moments.dedup();
     Ok(PlayedStep {
-        from,
+        start,
         stop,
         end: session.position(),
         stable_duration_us: calm_us,
-        moments,
+        key_moments,
         actions,
-        text,
-        question: prompt.unwrap_or_default(),
-        hints,
+        text_highlights,
+        question_highlights: prompt.unwrap_or_default(),
+        hint_highlights,
         feedback,
-        names,
+        name_bindings,
     })
 }
 
@@ -265,7 +265,7 @@ pub(super) fn resolve_highlights(
     names: &NameBindings,
 ) -> Vec<Highlight> {
     let world = session.world();
-    let resolve = |mark: &HighlightTarget| match mark {
+    let resolve = |target: &HighlightTarget| match target {
         HighlightTarget::Members(members) => Highlight::Members(members.resolve(world, names)),
         HighlightTarget::Link(a, b) => match (a.resolve(world, names), b.resolve(world, names)) {
             (Some(a), Some(b)) => Highlight::Link(a, b),

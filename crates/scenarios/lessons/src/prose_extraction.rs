@@ -55,9 +55,9 @@ fn step_prose(step: &Step) -> StepProse {
     } else {
         add(&mut incidental, &step.epilogue);
     }
-    if let Some(moral) = step.moral() {
-        essential.extend_from_slice(&moral.rule);
-        essential.extend_from_slice(&moral.safety_property);
+    if let Some(takeaway) = step.takeaway() {
+        essential.extend_from_slice(&takeaway.rule);
+        essential.extend_from_slice(&takeaway.safety_property);
     }
     for near_miss in step.puzzle.iter().flat_map(|puzzle| &puzzle.near_misses) {
         incidental.extend_from_slice(&near_miss.text);

@@ -44,7 +44,7 @@ pub fn find_shorter_solution(
     let (Some(played), Some(task)) = (played.steps.get(step), task) else {
         return Ok(nothing);
     };
-    session.seek_position(played.from);
+    session.seek_position(played.start);
     session.fork();
     let max = played.actions.len().saturating_sub(1);
     // With zero moves there is only one possible run: waiting.
@@ -78,7 +78,7 @@ fn try_random_moves(
         };
         let is_last = number == max;
         session.advance(if is_last { GOAL_TIMEOUT_US } else { pause });
-        tracker.update(&session, &task.goals, &played.names);
+        tracker.update(&session, &task.goals, &played.name_bindings);
         if tracker.reached_count() == task.goals.len() {
             return Some(moves);
         }

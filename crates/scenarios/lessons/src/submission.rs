@@ -39,9 +39,9 @@ pub struct Submission {
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct Grade {
     /// Whether the submitted run reaches all of the task's goals.
-    pub is_reached: bool,
+    pub is_solved: bool,
     /// The number of actions the student took up to the last goal, or in total if the task was not solved.
-    pub actions: usize,
+    pub action_count: usize,
     /// The hash of the run's trace up to the last goal (or its end, if unsolved). Identical runs have the same hash.
     pub trace_hash: u64,
 }
@@ -128,7 +128,7 @@ impl Submission {
         let link = format!("{run}&lesson={lesson}&step={step}");
         Ok(match &self.student[..] {
             "" => link,
-            by => format!("{link}&by={}", percent_encode(by)),
+            student => format!("{link}&by={}", percent_encode(student)),
         })
     }
 
@@ -164,7 +164,7 @@ impl Submission {
     /// the hashing code stays out of the Wasm chunk that students download for lessons.
     pub fn passes_grading(&self, lesson: &Lesson) -> bool {
         let grade = self.grade_with_hasher(lesson, |_| 0);
-        grade.is_ok_and(|grade| grade.is_reached)
+        grade.is_ok_and(|grade| grade.is_solved)
     }
 
     fn grade_with_hasher(
@@ -173,7 +173,7 @@ impl Submission {
         hash: fn(&Session) -> u64,
     ) -> Result<Grade, SubmissionError> {
         // A submitted run ends at its last goal, which shows whether it solved the current or the legacy puzzle.
-        let rank = |grade: &Grade, ends: bool| (grade.is_reached, grade.is_reached && ends);
+        let rank = |grade: &Grade, ends: bool| (grade.is_solved, grade.is_solved && ends);
         let latest = self.grade_against(lesson, hash);
         if matches!(&latest, Ok((grade, ends)) if rank(grade, *ends) == (true, true)) {
             return latest.map(|(grade, _)| grade);
@@ -207,29 +207,33 @@ impl Submission {
         let played = play_and_seek_to_step(&lesson, self.step);
         let (expected, played) =
             played.map_err(|error| SubmissionError::Lesson(error.to_string()))?;
-        let PlayedStep { from, names, .. } = &played.steps[self.step];
+        let PlayedStep {
+            start,
+            name_bindings,
+            ..
+        } = &played.steps[self.step];
         let ends = self.run.branches.iter().map(|branch| branch.end.step);
-        let steps = ends.max().unwrap_or(0).saturating_sub(from.step);
+        let steps = ends.max().unwrap_or(0).saturating_sub(start.step);
         if steps > MAX_REPLAY_STEPS || self.run.branches.len() > 1 {
             return Err(SubmissionError::TooLong(steps));
         }
 
         let mut session = self.run.clone().replay()?;
         let recording = session.recording();
-        if !recording.is_same_until(&expected.recording(), *from) {
+        if !recording.is_same_until(&expected.recording(), *start) {
             return Err(SubmissionError::OtherRun);
         }
-        session.seek_position(*from);
+        session.seek_position(*start);
         let mut tracker = GoalTracker::new(&session);
         session.go_live();
-        let last = tracker.update(&session, goals, names);
+        let last = tracker.update(&session, goals, name_bindings);
         let reached = last.filter(|_| tracker.reached_count() == goals.len());
         session.seek_position(reached.unwrap_or(session.end()));
-        let graded = from.step + 1..=session.steps();
+        let graded = start.step + 1..=session.steps();
         let action_steps = recording.actions.iter().map(|action| action.step);
         let grade = Grade {
-            is_reached: reached.is_some(),
-            actions: action_steps.filter(|step| graded.contains(step)).count(),
+            is_solved: reached.is_some(),
+            action_count: action_steps.filter(|step| graded.contains(step)).count(),
             trace_hash: hash(&session),
         };
         Ok((grade, session.position() == recording.end))

@@ -104,9 +104,9 @@ pub fn Chart(props: &ChartProps) -> Html {
     let scroll = ChartScrollAnimation::new(&props.viewport, props.playhead_at_render);
     let height = diagram.map_or(0.0, |diagram| diagram.height);
     let omitted = diagram.map_or(0, |diagram| diagram.omitted);
-    let mut spots = diagram.iter().flat_map(|diagram| &diagram.hit_targets);
-    let selected = spots.find(|spot| Some(spot.target) == props.selected);
-    let selected = selected.map(|spot| spot.description.clone());
+    let mut hit_targets = diagram.iter().flat_map(|diagram| &diagram.hit_targets);
+    let selected = hit_targets.find(|hit_target| Some(hit_target.target) == props.selected);
+    let selected = selected.map(|hit_target| hit_target.description.clone());
     html! {
         <div class={config.class} dir="ltr" data-testid={config.test_id}>
             <div class="sq-scroll">

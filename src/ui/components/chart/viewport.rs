@@ -149,7 +149,7 @@ impl ChartViewport {
     fn zoom(&mut self, thousandths: u64, fraction: f64) -> GestureResult {
         self.time_window = self
             .time_window
-            .scaled(thousandths, fraction, self.max_span_us);
+            .zoomed(thousandths, fraction, self.max_span_us);
         self.tooltip = None;
         GestureResult::WindowChanged
     }
@@ -157,7 +157,7 @@ impl ChartViewport {
     fn pan(&mut self, fraction: f64, end: SimTime) -> GestureResult {
         self.follows_playhead = false;
         self.tooltip = None;
-        self.time_window = self.time_window.moved(fraction, end);
+        self.time_window = self.time_window.panned(fraction, end);
         GestureResult::WindowChanged
     }
 
@@ -186,8 +186,8 @@ impl ChartViewport {
 
     /// Shows a tooltip for the item under the pointer. The tooltip doesn't move while its text is unchanged.
     fn update_tooltip(&mut self, diagram: Option<&Diagram>, at: Point) {
-        let spot = diagram.and_then(|diagram| diagram.hit_test(at, HIT_RADIUS_PX));
-        let text = spot.map(|spot| &spot.description);
+        let hit_target = diagram.and_then(|diagram| diagram.hit_test(at, HIT_RADIUS_PX));
+        let text = hit_target.map(|hit_target| &hit_target.description);
         if self.tooltip.as_ref().map(|(_, text)| text) != text {
             self.tooltip = text.map(|text| (at, text.clone()));
         }

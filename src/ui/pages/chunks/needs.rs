@@ -51,7 +51,7 @@ pub fn chunk_for_message(page: &Page, message: &Message) -> Chunk {
         Message::Navigate(Navigation::Explain(_) | Navigation::ExplainStatusLine) => {
             for_view(ViewId::Why)
         }
-        Message::Navigate(Navigation::StepSentence(_)) => Chunk::Controls,
+        Message::Navigate(Navigation::StepStatusLine(_)) => Chunk::Controls,
         Message::Navigate(Navigation::ShowOperation(_)) => for_view(ViewId::Operations),
         Message::Navigate(Navigation::ToggleMemberView) if page.member_view_toggle().is_some() => {
             Chunk::Workbench

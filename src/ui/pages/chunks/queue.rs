@@ -26,13 +26,13 @@ impl ChunkQueue {
         self.messages.iter()
     }
 
-    /// Removes all messages. Pass those that still can't be handled to [`ChunkQueue::keep_waiting`].
+    /// Removes all messages. Pass those that still can't be handled to [`ChunkQueue::requeue`].
     pub fn take_messages(&mut self) -> Vec<Message> {
         std::mem::take(&mut self.messages)
     }
 
     /// Queues a message again. Unlike a new one, it retries no chunk.
-    pub fn keep_waiting(&mut self, message: Message) {
+    pub fn requeue(&mut self, message: Message) {
         self.messages.push(message);
     }
 
@@ -42,7 +42,7 @@ impl ChunkQueue {
     }
 
     /// Returns whether a click on *Why?* is waiting.
-    pub fn is_answer_loading(&self) -> bool {
+    pub fn is_explanation_loading(&self) -> bool {
         self.messages().any(|message| {
             matches!(
                 message,
@@ -98,10 +98,10 @@ mod tests {
         let mut queue = ChunkQueue::default();
         queue.defer(Navigation::ExplainStatusLine.into());
         queue.defer(console::Message::Submit.into());
-        assert!(queue.is_answer_loading());
+        assert!(queue.is_explanation_loading());
         let share = Navigation::ToggleView(ViewId::Share);
         queue.defer(share.into());
-        assert!(!queue.is_answer_loading());
+        assert!(!queue.is_explanation_loading());
         assert_eq!(
             queue.take_messages(),
             [console::Message::Submit.into(), share.into()]
@@ -115,7 +115,7 @@ mod tests {
         let mut queue = ChunkQueue::default();
         queue.record_failure(Chunk::Console);
         queue.defer(console::Message::Submit.into());
-        queue.keep_waiting(Navigation::ExplainStatusLine.into());
+        queue.requeue(Navigation::ExplainStatusLine.into());
         assert_eq!(queue.downloads(vec![Chunk::Console], &[]), []);
         queue.defer(Navigation::ExplainStatusLine.into());
         assert_eq!(queue.downloads(vec![Chunk::Console], &[]), [Chunk::Console]);

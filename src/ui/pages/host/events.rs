@@ -14,7 +14,7 @@ pub struct ReportedState {
     is_playing: bool,
     /// The current lesson step, as the JSON payload of the `step`, `goal` and `end` events.
     step_payload: Option<Value>,
-    is_answer_right: Option<bool>,
+    is_answer_correct: Option<bool>,
     lesson_phase: Option<StepPhase>,
     load_error: Option<String>,
     /// The progress of a code block. Other embeds don't report it.
@@ -32,7 +32,7 @@ impl ReportedState {
             };
         }
         let (frame, lesson) = (page.player.frame(), &page.tools.lesson);
-        let vitals = &frame.vitals;
+        let vitals = &frame.health;
         let leader = vitals.leader.map(|id| frame.names.member(id));
         let commits = frame.members.iter().map(|member| member.commit.0);
         let step = lesson.name_step_and_count().zip(lesson.guide());
@@ -48,10 +48,10 @@ impl ReportedState {
         ReportedState {
             leader: leader.map(|name| (name, vitals.term.0)),
             commit_index: commits.max().unwrap_or_default(),
-            has_violation: vitals.violated,
+            has_violation: vitals.has_violation,
             is_playing: page.player.playback.is_playing,
             step_payload: step,
-            is_answer_right: lesson.is_answer_correct(),
+            is_answer_correct: lesson.is_answer_correct(),
             lesson_phase: lesson.phase(),
             load_error: { lesson.error().or(page.tools.share.error()) }.map(str::to_owned),
             progress: page
@@ -84,8 +84,8 @@ impl ReportedState {
         {
             events.push(("step", step.clone()));
         }
-        if self.is_answer_right != now.is_answer_right
-            && let Some(right) = now.is_answer_right
+        if self.is_answer_correct != now.is_answer_correct
+            && let Some(right) = now.is_answer_correct
         {
             events.push(("answer", json!({ "right": right })));
         }
@@ -101,8 +101,7 @@ impl ReportedState {
         if self.progress != now.progress
             && let Some(it) = now.progress
         {
-            let details =
-                json!({ "stop": it.stop, "lastStop": it.last_stop, "isUnderWay": it.is_under_way });
+            let details = json!({ "stop": it.stop, "lastStop": it.last_stop, "isUnderWay": it.is_before_stop });
             events.push(("progress", details));
         }
         if self.load_error != now.load_error

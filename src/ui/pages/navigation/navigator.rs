@@ -118,7 +118,7 @@ impl Navigator {
     }
 
     /// Ends the navigation whose content has opened. Returns `false` if there is none.
-    pub fn try_arrive(&mut self) -> bool {
+    pub fn try_finish_navigation(&mut self) -> bool {
         self.transition
             .take_if(|transition| *transition == Transition::Opening)
             .is_some()
@@ -152,7 +152,7 @@ impl Navigator {
         location.set(Parameter::Lesson, screen.lesson);
         if screen.resumes_from_storage {
             // A link whose opening was cancelled stays until the user acts.
-            if location.run().is_some() && screen.has_replaced_link {
+            if location.run_fragment().is_some() && screen.has_replaced_link {
                 location.clear_start();
             }
         } else if has_moved
@@ -162,7 +162,7 @@ impl Navigator {
             location.fragment = player.share_fragment().unwrap_or_default();
         }
         // These override the stored preferences, so they follow the buttons.
-        let url_language = location.get(Parameter::Lang).and_then(Language::of_tag);
+        let url_language = location.get(Parameter::Lang).and_then(Language::from_tag);
         if url_language.is_some_and(|named| named != language()) {
             location.set(Parameter::Lang, Some(language().code()));
         }
@@ -229,7 +229,7 @@ mod tests {
 
     fn opened(url: &str, is_framed: bool) -> Navigator {
         let mut navigator = Navigator::start(Location::parse(url, is_framed), is_framed);
-        assert!(navigator.try_start_opening() && navigator.try_arrive());
+        assert!(navigator.try_start_opening() && navigator.try_finish_navigation());
         navigator
     }
 
@@ -263,11 +263,11 @@ mod tests {
         Chunk::unload_all();
         let mut navigator = Navigator::start(Location::parse("?scenario=figure-7", false), false);
         assert_eq!(navigator.awaited_chunk(), Chunk::Lesson);
-        assert!(!navigator.try_start_opening() && !navigator.try_arrive());
+        assert!(!navigator.try_start_opening() && !navigator.try_finish_navigation());
         futures::executor::block_on(Chunk::Lesson.load());
         assert!(navigator.try_start_opening() && !navigator.try_start_opening());
         assert!(navigator.is_opening_scenario());
-        assert!(navigator.try_arrive() && !navigator.try_arrive());
+        assert!(navigator.try_finish_navigation() && !navigator.try_finish_navigation());
         assert!(!navigator.is_opening_scenario());
     }
 

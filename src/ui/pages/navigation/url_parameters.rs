@@ -2,7 +2,7 @@
 //! parameter is reported without affecting the others. An unknown one is reported only if it looks like a typo.
 
 use crate::ui::player::{Permission, Permissions, Speed, ViewId};
-use crate::ui::router::{ALWAYS_ON_WORDS, Parameter, ValueType};
+use crate::ui::router::{ALWAYS_ON_FEATURES, Parameter, ValueType};
 use quorum_script::closest_match;
 use quorum_sim::SimTime;
 use quorum_words::{Language, tr};
@@ -112,7 +112,7 @@ fn parse_value(parameter: Parameter, text: &str) -> Result<Value, String> {
         ValueType::Permissions if text == "all" => Ok(Value::Permissions(Permissions::default())),
         ValueType::Permissions => parse_list(name, text, &Permission::ALL)
             .map(|list| Value::Permissions(Permissions::only(list))),
-        ValueType::Language if Language::of_tag(text).is_some() => Ok(Value::Text),
+        ValueType::Language if Language::from_tag(text).is_some() => Ok(Value::Text),
         ValueType::Language => Err(Language::ALL
             .map(|language| format!("{name}={}", language.code()))
             .join(", ")),
@@ -145,7 +145,7 @@ fn is_tracking_parameter(name: &str) -> bool {
 
 /// Parses a comma- or space-separated list of `known` names.
 fn parse_list<T: Copy>(name: &str, value: &str, known: &[(&str, T)]) -> Result<Vec<T>, String> {
-    let needs_lookup = |word: &&str| !ALWAYS_ON_WORDS.contains(word);
+    let needs_lookup = |word: &&str| !ALWAYS_ON_FEATURES.contains(word);
     let words = value.split([',', ' ']).filter(needs_lookup);
     let find = |word: &str| known.iter().find(|(name, _)| *name == word);
     let found: Option<Vec<T>> = words.map(|word| Some(find(word)?.1)).collect();

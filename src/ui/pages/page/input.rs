@@ -26,7 +26,7 @@ impl Page {
         match message {
             Message::Navigate(Navigation::Press(control)) => self.control_message(control),
             Message::Timeline(timeline::Message::Step(StepFilter::Step, forward))
-                if has_cards && policy.step_mode == StepMode::Sentence =>
+                if has_cards && policy.step_mode == StepMode::StatusLine =>
             {
                 self.control_message(Control::Step(forward))
             }
@@ -96,7 +96,7 @@ impl Page {
             Control::Step(forward) if policy.step_mode == StepMode::Selectable => {
                 timeline::Message::StepWithCurrentFilter(forward).into()
             }
-            Control::Step(forward) => timeline::Message::StepSentence(forward).into(),
+            Control::Step(forward) => timeline::Message::StepStatusLine(forward).into(),
             Control::PartitionOrHeal if self.player.has_cut_link() => {
                 self.close_card();
                 cards::Message::PartitionOrHeal.into()
@@ -159,7 +159,7 @@ impl Page {
                 lesson::Message::FileLoaded(Ok(text)).into()
             }
             Message::Incident(incident::Message::ReadStarted(..))
-                if !self.is_on(RouteId::Incident) =>
+                if !self.is_on_route(RouteId::Incident) =>
             {
                 self.set_route(&IncidentRoute);
                 // Discard any earlier incident, which wasn't on screen, instead of adding to it.

@@ -96,7 +96,7 @@ impl Page {
         let message = self.route.intercept_message(self, message);
         let Some(message) = message.and_then(|message| self.defer_unless_loaded(message)) else {
             // The sentence must not change while its answer is downloading.
-            if self.chunk_queue.is_answer_loading() {
+            if self.chunk_queue.is_explanation_loading() {
                 self.route.after_update(self);
                 self.refresh();
             }
@@ -128,7 +128,7 @@ impl Page {
             }
         }
         if is_edited || is_scripted {
-            self.tools.recent_runs.offer = None;
+            self.tools.recent_runs.reopen_offer = None;
             self.drop_excess_branches();
         }
         self.apply_effects();
@@ -253,7 +253,7 @@ impl Page {
             if chunk_for_message(self, &message).is_loaded() {
                 self.update(message);
             } else {
-                self.chunk_queue.keep_waiting(message);
+                self.chunk_queue.requeue(message);
             }
         }
     }

@@ -1,5 +1,5 @@
 //! Keeps the URL and the screen in step. [`Page::open_location`] shows what a URL names. In the other direction, the
-//! app only changes its state, and [`Page::settle`] derives the URL from it.
+//! app only changes its state, and [`Page::sync_navigation`] derives the URL from it.
 
 use super::Page;
 use crate::ui::components::chart::Gesture;
@@ -26,7 +26,7 @@ impl Page {
         self.chunk_queue.drop_messages();
         self.chunk_queue.retry_failed();
         let lacks_static_html =
-            route_for(location.route).info().needs_static_html && !self.is_on(location.route);
+            route_for(location.route).info().needs_static_html && !self.is_on_route(location.route);
         // The route's own first cluster is gone.
         let leaves_scenario = self.shows_scenario() && !location.has_scenario();
         self.effects.extend(
@@ -37,7 +37,7 @@ impl Page {
 
     /// Continues a navigation, gives the run its slot, and updates the URL. Call it after every message. Returns whether
     /// to re-render.
-    pub fn settle(&mut self) -> bool {
+    pub fn sync_navigation(&mut self) -> bool {
         let target = route_for(self.location().route);
         let has_started = self.navigator.try_start_opening();
         if has_started {
@@ -46,8 +46,9 @@ impl Page {
         }
         let is_replaying =
             self.tools.share.replay_progress().is_some() || self.tools.scenario_bar.is_opening();
-        let has_arrived =
-            !is_replaying && !self.tools.lesson.is_loading() && self.navigator.try_arrive();
+        let has_arrived = !is_replaying
+            && !self.tools.lesson.is_loading()
+            && self.navigator.try_finish_navigation();
         if has_arrived {
             target.on_arrival(self);
             self.apply_url_parameters();
@@ -111,7 +112,7 @@ impl Page {
     /// Opens the run or the lesson that the location names, on a route that shows runs.
     pub(in crate::ui::pages) fn open_run_of_location(&mut self) {
         let route = route_for(self.location().route);
-        if let Some(link) = self.location().run().map(str::to_owned) {
+        if let Some(link) = self.location().run_fragment().map(str::to_owned) {
             // The route changes with the run, so that a bad link changes nothing.
             self.show_view_of_location();
             return self.update(share::Message::OpenRun(link).into());
@@ -142,7 +143,7 @@ impl Page {
         let run = self.runs.load(RunSlot::Lesson);
         lesson::LessonStart {
             step: step.and_then(|it| it.trim().parse::<usize>().ok()?.checked_sub(1)),
-            last_place: self.runs.last_place(),
+            last_lesson_step: self.runs.last_lesson_step(),
             run: run.and_then(|run| Some((decode_stored_run(&run).ok()?, run))),
         }
     }
@@ -150,7 +151,7 @@ impl Page {
     /// Switches to `route`. If that swaps the simulation run for an incident (a replay of real etcd logs) or vice
     /// versa, playback starts paused.
     pub fn set_route(&mut self, route: &'static dyn Route) {
-        if !self.is_on(route.id()) {
+        if !self.is_on_route(route.id()) {
             self.save_before_leaving();
             self.route.on_leave(self);
             self.close_card();
@@ -167,7 +168,7 @@ impl Page {
             self.player.playback.is_playing = false;
         }
         let shows_incident = self.player.incident.is_some();
-        if shows_incident != self.is_on(RouteId::Incident)
+        if shows_incident != self.is_on_route(RouteId::Incident)
             && (shows_incident || self.hidden_scene.parked.incident.is_some())
         {
             self.swap_run_and_incident();

@@ -31,7 +31,7 @@ impl Page {
             Navigation::ToggleView(view) => self.toggle_view(view),
             Navigation::Select(target, by_keyboard) => self.select(target, by_keyboard),
             Navigation::ToggleMemberView => self.toggle_member_view(),
-            Navigation::StepSentence(forward) => chunks::controls::step(self, forward),
+            Navigation::StepStatusLine(forward) => chunks::controls::step(self, forward),
             // `Page::resolve_control` has replaced these, unless the route has no use for them.
             Navigation::Press(_) | Navigation::ChooseSides => {}
             Navigation::Seek(position) => self.player.seek_position(position),

@@ -13,7 +13,7 @@ impl Page {
         self.navigator.location()
     }
 
-    pub fn is_on(&self, route: RouteId) -> bool {
+    pub fn is_on_route(&self, route: RouteId) -> bool {
         self.route.id() == route
     }
 

@@ -167,7 +167,7 @@ impl Page {
     pub(in crate::ui::pages) fn refresh_member_view(&mut self, member: NodeId) {
         let pending = self.tools.lesson.pending_decision(&self.player);
         let matching = pending.filter(|decision| decision.member == member);
-        let arrival = matching.and_then(|decision| decision.arrival.as_ref());
+        let arrival = matching.and_then(|decision| decision.triggering_delivery.as_ref());
         let knowledge = &mut self.tools.knowledge;
         knowledge.refresh_member(&self.player, member, arrival);
     }

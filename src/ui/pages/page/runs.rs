@@ -109,7 +109,7 @@ impl Page {
         let is_standalone = self.is_embedded;
         // The run may be in a link to another route.
         let is_adopted = self.route.info().persistence == Persistence::Playground
-            && self.is_on(self.location().route)
+            && self.is_on_route(self.location().route)
             && playground_state::can_adopt(&self.player.session, stored, is_standalone);
         if is_adopted {
             let (tools, layout) = (&mut self.tools, &mut self.layout);
@@ -134,7 +134,7 @@ impl Page {
         };
         // Applied last, because URL parameters override the saved state.
         let parameters = self.navigator.take_pending_parameters();
-        (self.player.status, self.tools.recent_runs.offer) = (None, None);
+        (self.player.status, self.tools.recent_runs.reopen_offer) = (None, None);
         self.replace_session(session, false, Some(&run));
         self.tools.console.to_restore = Some(run.console.clone());
         self.layout.close_overlays();
@@ -157,7 +157,7 @@ impl Page {
     /// Recovers from a run that could not be opened. If the app has started with a bad link, the saved run opens instead.
     pub(super) fn on_open_failed(&mut self, was_stored: bool) {
         if let Some(run) = self.runs.end_opening().filter(|_| was_stored) {
-            self.runs.set_aside(&run);
+            self.runs.move_to_recent(&run);
         } else if self.runs.claimed_slot(&self.player).is_none() {
             self.open_saved_run();
         }
@@ -203,7 +203,7 @@ impl Page {
         };
         if run.actions().is_none() {
             self.tools.playground.notice = Some(Notice::RestoreFailed);
-            self.runs.set_aside(&run);
+            self.runs.move_to_recent(&run);
         } else {
             // The parameters describe the start of the visit.
             self.navigator.take_pending_parameters();

@@ -71,12 +71,12 @@ impl Page {
             return true;
         }
         let is_listed = report.has_written && self.layout.is_sharing();
-        let has_notice = report.has_new_warning || report.offer.is_some();
+        let has_notice = report.has_new_warning || report.reopen_offer.is_some();
         if report.has_new_warning {
             self.tools.recent_runs.warning = self.runs.warning();
         }
-        if report.offer.is_some() {
-            self.tools.recent_runs.offer = report.offer;
+        if report.reopen_offer.is_some() {
+            self.tools.recent_runs.reopen_offer = report.reopen_offer;
         }
         if is_listed {
             self.list_recent_runs();

@@ -76,10 +76,10 @@ impl Page {
     }
 
     pub(super) fn show_view_of_location(&mut self) {
-        let wanted = self.location().get(Parameter::View).map(str::trim);
-        if wanted != self.view_parameter() {
+        let requested = self.location().get(Parameter::View).map(str::trim);
+        if requested != self.view_parameter() {
             self.layout.stage_view =
-                ViewId::of(wanted.and_then(BlockView::from_name).unwrap_or_default());
+                ViewId::of(requested.and_then(BlockView::from_name).unwrap_or_default());
         }
     }
 

@@ -35,7 +35,7 @@ pub(super) fn etcd_version(location: &Location, is_framed: bool) -> EtcdVersion 
 }
 
 impl Page {
-    /// Creates the page for the first URL. [`Page::settle`] then opens its content.
+    /// Creates the page for the first URL. [`Page::sync_navigation`] then opens its content.
     pub(crate) fn start(
         location: Location,
         store: RunStore,
@@ -186,7 +186,7 @@ impl Page {
             };
         match error {
             Some(error) => self.navigator.report_error(error),
-            None if self.location().run().is_some() => {
+            None if self.location().run_fragment().is_some() => {
                 self.update(experiments::Message::Continue(name).into())
             }
             None => self.update(experiments::Message::Start(name).into()),
@@ -196,7 +196,7 @@ impl Page {
     /// Opens the scenario of `?workbench=scenarios&scenario=NAME`, as its button in the list does. The name leaves the
     /// URL, so that a reload resumes the run instead of replacing it.
     fn open_scenario_in_workbench(&mut self) {
-        if self.location().route != RouteId::Workbench || self.location().run().is_some() {
+        if self.location().route != RouteId::Workbench || self.location().run_fragment().is_some() {
             return;
         }
         let name = self.location().get(Parameter::Scenario);

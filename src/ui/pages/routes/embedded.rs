@@ -38,7 +38,7 @@ impl EmbedRoute {
         let classes = shown.map(|(_, class)| class);
         let panels = html! {
             <>
-                if shows(ViewId::Log) { {log::view(player, log::MatrixFrame::Panel)} }
+                if shows(ViewId::Log) { {log::view(player, log::MatrixPlacement::Panel)} }
                 if shows(ViewId::Write) { <div class="write">{view_client(page, Commands::IN_MENU, false)}</div> }
                 if shows(ViewId::Console) { <div class="write console-dock">{view_console(page)}</div> }
             </>

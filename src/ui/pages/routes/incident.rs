@@ -50,10 +50,14 @@ impl Route for IncidentRoute {
 
     fn open(&self, page: &mut Page) {
         page.set_route(&IncidentRoute);
-        let wanted = page.location().incident();
-        if wanted != page.tools.incident.url_fragment() {
+        let requested = page.location().incident();
+        if requested != page.tools.incident.url_fragment() {
             let open = |code: &str| incident::Message::OpenFromLink(code.to_owned());
-            page.update(wanted.map_or(incident::Message::CloseIncident, open).into());
+            page.update(
+                requested
+                    .map_or(incident::Message::CloseIncident, open)
+                    .into(),
+            );
         }
     }
 

@@ -89,7 +89,7 @@ impl LessonRoute {
                 .guide()
                 .is_some_and(Guide::is_puzzle)
                 .then_some("is-puzzle"),
-            state.has_left_run().then_some("rewound"),
+            state.has_abandoned_run().then_some("rewound"),
             (!state.next_parts().is_empty()).then_some("with-next-parts"),
             match page.player.session.options().members {
                 0..=2 => Some("few one-or-two"),
@@ -218,7 +218,7 @@ impl Route for LessonRoute {
 
     fn after_update(&self, page: &mut Page) {
         page.pause_for_explanation(
-            page.layout.is_open(ViewId::Why) || page.chunk_queue.is_answer_loading(),
+            page.layout.is_open(ViewId::Why) || page.chunk_queue.is_explanation_loading(),
         );
         if page.tools.lesson.is_active() {
             chunks::lesson::check_user_action(page);
@@ -254,7 +254,7 @@ fn view_lesson_simulation(page: &Page) -> Html {
                     </div>
                 }
                 {view_table_if_shown(page, UiPart::Keys, || lesson::view_key_table(state, player))}
-                {view_table_if_shown(page, UiPart::Log, || log::view(player, log::MatrixFrame::Figure { marks_durable: state.has_shown_write_certainty() }))}
+                {view_table_if_shown(page, UiPart::Log, || log::view(player, log::MatrixPlacement::Figure { underlines_certain: state.has_shown_write_certainty() }))}
                 {view_table_if_shown(page, UiPart::FailureScenarios, || view_when_loaded(page, Chunk::Workbench, chunks::workbench::view_failure_scenarios))}
                 {view_table_if_shown(page, UiPart::WriteMilestones, || view_when_loaded(page, Chunk::Workbench, chunks::workbench::view_milestones))}
                 {view_input_panel(page, UiPart::Console, view_console)}

@@ -103,10 +103,10 @@ impl Route for MemberRoute {
 
     /// Makes the step controls jump between the viewed member's events, and makes Escape leave this route.
     fn intercept_message(&self, page: &Page, message: Message) -> Option<Message> {
-        use timeline::Message::{Step, StepSentence, StepWithCurrentFilter};
+        use timeline::Message::{Step, StepStatusLine, StepWithCurrentFilter};
         Some(match message {
             Message::Timeline(
-                Step(_, forward) | StepSentence(forward) | StepWithCurrentFilter(forward),
+                Step(_, forward) | StepStatusLine(forward) | StepWithCurrentFilter(forward),
             ) => knowledge::Message::StepToMemberEvent(forward).into(),
             Message::Layout(layout::Message::Escape) if page.layout.overlay.is_none() => {
                 Navigation::ToggleMemberView.into()

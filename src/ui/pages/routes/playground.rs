@@ -69,7 +69,7 @@ impl PlaygroundRoute {
             .map(|card| stage::ClientLink {
                 client: card.id,
                 member: card.via,
-                is_waiting: card.is_waiting() && card.pending_at.is_none(),
+                is_waiting: card.is_waiting() && card.pending_endpoint.is_none(),
             });
         let ring = || {
             stage::view_for_playground(&page.player, links.collect(), card_for_stage(page), None)
@@ -98,7 +98,7 @@ impl PlaygroundRoute {
             </>
         };
         let script = player.script.as_ref();
-        let members = script.map_or(player.frame().member_ids.len(), |it| it.most_members);
+        let members = script.map_or(player.frame().member_ids.len(), |it| it.max_members);
         let sizes = format!(
             "--members:{members};--clients:{};--other-clients:{}",
             player.policy.clients.len(),
@@ -155,8 +155,8 @@ impl Route for PlaygroundRoute {
     fn policy(&self, page: &Page) -> Policy {
         // A standalone playground with a recording or a scenario always opens at that.
         let is_standalone = self.slot == RunSlot::Standalone;
-        let is_recording =
-            is_standalone && (page.location().run().is_some() || page.location().has_scenario());
+        let is_recording = is_standalone
+            && (page.location().run_fragment().is_some() || page.location().has_scenario());
         let script = page.player.script.as_ref();
         Policy {
             clients: script.map_or(&CLIENT_IDS, |it| it.clients),
@@ -179,7 +179,7 @@ impl Route for PlaygroundRoute {
     }
 
     fn describe(&self, page: &Page, mut location: Location) -> Location {
-        if self.slot == RunSlot::Home && location.run().is_none() {
+        if self.slot == RunSlot::Home && location.run_fragment().is_none() {
             location.clear_start();
         }
         location.set(Parameter::View, page.own_view_parameter());
@@ -239,8 +239,8 @@ impl Route for PlaygroundRoute {
             Message::Timeline(timeline::Message::TogglePlay) => {
                 Some(playground::Message::PlayOrPause.into())
             }
-            Message::Timeline(timeline::Message::StepSentence(forward)) => {
-                Some(Navigation::StepSentence(forward).into())
+            Message::Timeline(timeline::Message::StepStatusLine(forward)) => {
+                Some(Navigation::StepStatusLine(forward).into())
             }
             Message::Cards(cards::Message::PartitionOrHeal) => {
                 Some(client::Message::PartitionOrHeal.into())
@@ -290,7 +290,7 @@ impl Route for PlaygroundRoute {
             }
         }
         page.pause_for_explanation(
-            page.layout.is_open(ViewId::Why) || page.chunk_queue.is_answer_loading(),
+            page.layout.is_open(ViewId::Why) || page.chunk_queue.is_explanation_loading(),
         );
     }
 
@@ -342,7 +342,7 @@ fn view_side(
             {status_line::view_modified_rules(player)}
             {playground::view_notice(state)}
             {view_run_notice(page)}
-            if has_log { {log::view(player, log::MatrixFrame::Playground { switch })} } else if !is_standalone { {view_edit_logs_button()} }
+            if has_log { {log::view(player, log::MatrixPlacement::Playground { switch })} } else if !is_standalone { {view_edit_logs_button()} }
             if is_docked(page) { <div class="pg-clients">{client::view_cards(&page.tools.client, player, suggested)}{client::view_cards_without_form(player)}</div> }
             {client::view_short_list(&page.tools.client, player)}
             if page.shows_logs_view() && Chunk::Controls.is_loaded() { {chunks::controls::view_latest_checks(page)} }

@@ -40,7 +40,7 @@ impl WorkbenchRoute {
         );
         let panels = html! {
             <>
-                if layout.is_open(ViewId::Log) { {log::view(player, log::MatrixFrame::Panel)} }
+                if layout.is_open(ViewId::Log) { {log::view(player, log::MatrixPlacement::Panel)} }
                 {page.render_slots.render_or_cached(Slot::WriteForm, || view_dock(page))}
                 {view_latest_checks(page)}
             </>
@@ -125,7 +125,7 @@ impl Route for WorkbenchRoute {
             },
             layout.sidebar_open.then_some("with-left"),
             (layout.sheet_area == Some(PageArea::Inspector)).then_some("with-member"),
-            timeline.has_marks.then_some("under-load"),
+            timeline.has_request_marks.then_some("under-load"),
             (has_docked_card(page) && page.tools.cards.has_checks()).then_some("shows-checks"),
             page.shows_logs_view().then_some("with-logs-view"),
             page.shows_figure().then_some("with-figure"),

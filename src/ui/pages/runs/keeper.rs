@@ -23,7 +23,7 @@ pub trait ShownRun {
 #[derive(Default)]
 pub struct SaveReport {
     /// One of the user's runs that has left its slot, and the sentence about it.
-    pub offer: Option<(StoredRun, Key)>,
+    pub reopen_offer: Option<(StoredRun, Key)>,
     /// Whether [`RunKeeper::warning`] has changed.
     pub has_new_warning: bool,
     /// Whether the whole run was written, which may have changed [`RunKeeper::recent`].
@@ -49,7 +49,7 @@ pub struct RunKeeper {
     last_saved: Option<(StoredRun, RunActions)>,
     save_point: Option<SavePoint>,
     /// The time of the user's last action in the run that is being saved, or 0.
-    acted_at: u64,
+    last_action_ms: u64,
     /// The stored run that is being replayed.
     opening: Option<StoredRun>,
     warning: Option<Key>,
@@ -135,8 +135,8 @@ impl RunKeeper {
         self.store.load(slot)
     }
 
-    pub fn last_place(&self) -> Option<LessonOrigin> {
-        self.store.last_place()
+    pub fn last_lesson_step(&self) -> Option<LessonOrigin> {
+        self.store.last_lesson_step()
     }
 
     /// Deletes the stored runs of the lesson on screen, whose work has been cleared.
@@ -169,8 +169,8 @@ impl RunKeeper {
     }
 
     /// Moves a run that can't be opened from its slot to *Recent runs*.
-    pub fn set_aside(&mut self, run: &StoredRun) {
-        self.store.set_aside(run);
+    pub fn move_to_recent(&mut self, run: &StoredRun) {
+        self.store.move_to_recent(run);
     }
 
     /// Gives the route's slot to the current run. Unless `saves_initial_run`, the first run waits for an action.
@@ -180,7 +180,8 @@ impl RunKeeper {
             return SaveReport::default();
         };
         (self.claim, self.last_saved) = (Some((slot, player.run_generation())), None);
-        (self.saved_edits, self.save_point, self.acted_at) = (player.session.edits(), None, 0);
+        (self.saved_edits, self.save_point, self.last_action_ms) =
+            (player.session.edits(), None, 0);
         let stored = self
             .store
             .load(slot)
@@ -191,9 +192,9 @@ impl RunKeeper {
             }
             // The user has cancelled the opening of that run, or of a link.
             if let Some(stored) = stored {
-                self.store.keep(&stored);
+                self.store.keep_in_recent(&stored);
                 return SaveReport {
-                    offer: Some((stored, key!("recent.kept"))),
+                    reopen_offer: Some((stored, key!("recent.kept"))),
                     ..SaveReport::default()
                 };
             }
@@ -204,7 +205,7 @@ impl RunKeeper {
                 .actions()
                 .is_some_and(|actions| RunActions::new(player.session.save()).contains(&actions))
         {
-            self.acted_at = stored.acted_at;
+            self.last_action_ms = stored.last_action_ms;
             self.record_user_action(player);
         }
         self.write(run, slot, false)
@@ -277,7 +278,7 @@ impl RunKeeper {
             code,
             state,
             has_user_actions: self.has_user_actions(run.player()),
-            acted_at: self.acted_at,
+            last_action_ms: self.last_action_ms,
             origin: run.origin(),
             console: run.console(),
         }
@@ -305,8 +306,8 @@ impl RunKeeper {
                 .as_ref()
                 .is_none_or(|before| !before.is_same(&actions));
         if has_acted {
-            self.acted_at = self.store.work.now();
-            stored.acted_at = self.acted_at;
+            self.last_action_ms = self.store.work.now();
+            stored.last_action_ms = self.last_action_ms;
         }
         let replaced = self
             .store
@@ -324,7 +325,7 @@ impl RunKeeper {
         // A student expects each lesson to have its own run, and would read the notice as lost progress.
         let replaced = replaced.filter(|_| slot != RunSlot::Lesson);
         SaveReport {
-            offer: replaced.map(|replaced| (replaced, key!("recent.replaced"))),
+            reopen_offer: replaced.map(|replaced| (replaced, key!("recent.replaced"))),
             has_new_warning: self.set_warning(self.store.has_failed().then_some(warning)),
             has_written: true,
             last_within_limits: None,
@@ -431,7 +432,7 @@ mod tests {
             keeper.better_workbench_run(&player).as_ref(),
             Some(&users_run)
         );
-        let offer = keeper.claim_slot(&player, true).offer;
+        let offer = keeper.claim_slot(&player, true).reopen_offer;
         assert!(offer == Some((users_run, key!("recent.replaced"))));
     }
 

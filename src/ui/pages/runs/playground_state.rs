@@ -32,7 +32,7 @@ pub fn encode(tools: &Tools, layout: &Layout, player: &Player, location: &Locati
 /// Returns whether `location` resumes the playground's stored `run`, instead of asking for another.
 pub fn belongs_to(run: &StoredRun, location: &Location) -> bool {
     if run.slot == RunSlot::Home {
-        return location.run().is_some()
+        return location.run_fragment().is_some()
             || !location.has(Parameter::Experiment) && !location.has(Parameter::Paper);
     }
     let saved = SavedState(run.state.clone());

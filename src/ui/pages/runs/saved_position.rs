@@ -56,10 +56,10 @@ impl SavedPosition {
     /// Parses the output of [`SavedPosition::to_text`]. Returns `None` if the text is malformed.
     pub fn from_text(text: &str) -> Option<SavedPosition> {
         let fields: Vec<&str> = text.split(' ').collect();
-        let number = |at: usize| fields.get(at)?.parse::<u64>().ok();
-        let index = |at: usize| usize::try_from(number(at)?).ok();
-        let position_at = |at: usize| {
-            let (step, time) = (number(at)?, SimTime(number(at + 1)?));
+        let number = |field_index: usize| fields.get(field_index)?.parse::<u64>().ok();
+        let index = |field_index: usize| usize::try_from(number(field_index)?).ok();
+        let position_at = |field_index: usize| {
+            let (step, time) = (number(field_index)?, SimTime(number(field_index + 1)?));
             Some(Position { step, time })
         };
         let mut position = SavedPosition {

@@ -98,7 +98,7 @@ fn edit_opens_the_script_in_the_editor_whose_url_keeps_the_changes() {
         SCRIPT.replace("elect B", "elect C"),
     ));
     editor.send(notes::Message::UpdatePreview);
-    editor.send(notes::Message::Choose(1));
+    editor.send(notes::Message::SelectExample(1));
     editor.reload();
     assert_contains(&editor.text(".notes-outcomes"), "C leads term 2.");
 }

@@ -216,10 +216,13 @@ fn new_client_sends_load_until_it_is_stopped() {
     assert_eq!(target, second, "even before the first sends a request");
     page.advance(2_000_000);
     let client = &page.player.frame().clients[0];
-    assert_eq!((client.load, client.last.is_some()), (Some(20), true));
+    assert_eq!(
+        (client.requests_per_second, client.last_completed.is_some()),
+        (Some(20), true)
+    );
     page.send(select(first));
     page.send(PlayerMessage::RunCommand(Command::StopLoad, ViewId::Stage));
-    assert_eq!(page.player.frame().clients[0].load, None);
+    assert_eq!(page.player.frame().clients[0].requests_per_second, None);
 }
 
 #[test]
@@ -257,7 +260,7 @@ fn leadership_is_transferred_to_the_selected_member() {
     page.send(Navigation::OpenView(ViewId::Selected));
     let label = "Transfer leadership to this member";
     assert_eq!(page.dom().buttons_named(label).len(), 1);
-    page.send(inspector_command(Command::Transfer));
+    page.send(inspector_command(Command::TransferLeadership));
     page.advance(200_000);
     assert_eq!(page.dom().member_roles()[other as usize - 1], "leader");
 }

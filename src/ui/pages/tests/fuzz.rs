@@ -62,9 +62,9 @@ const SAFE_COMMANDS: [Command; 34] = [
     Command::Isolate,
     Command::Rejoin,
     Command::TimeOut,
-    Command::Transfer,
-    Command::Slow,
-    Command::Stall,
+    Command::TransferLeadership,
+    Command::SlowProcess,
+    Command::StallDisk,
     Command::ResumeDisk,
     Command::SlowDisk,
     Command::TornWrite,
@@ -329,7 +329,7 @@ impl Fuzzer {
     fn timeline_message(&mut self) -> Time {
         match self.below(23) {
             0 => Time::TogglePlay,
-            1 => Time::StepSentence(self.flip()),
+            1 => Time::StepStatusLine(self.flip()),
             2 => Time::Slower,
             3 => Time::Faster,
             4 => Time::Step(self.pick(&StepFilter::ALL), self.flip()),
@@ -622,7 +622,7 @@ proptest! {
                 5 | 6 => page.send(Answer(fuzzer.index(2))),
                 _ => page.send(fuzzer.any_message(&page)),
             }
-            if page.is_on(RouteId::Lesson) && page.tools.lesson.pending_decision(&page.player).is_some() {
+            if page.is_on_route(RouteId::Lesson) && page.tools.lesson.pending_decision(&page.player).is_some() {
                 let dom = page.dom();
                 prop_assert!(dom.has(".knows .me") && !dom.has(".stage, .logs, .lesson-why, .sides-card"));
                 // Two of the lesson's scripts need a leader that appends no no-op entry.

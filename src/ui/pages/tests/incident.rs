@@ -210,7 +210,7 @@ fn leaving_an_incident_restores_the_route_in_the_current_language() {
     page.send(Time::SeekToStart);
     page.send(layout::Message::SetLanguage(Language::Portuguese));
     page.open_location(Location::new(RouteId::Embed));
-    page.settle();
+    page.sync_navigation();
     assert_eq!(page.player.auto_pause_at(), Some(stop));
     let status = page.player.status.clone();
     page.send(Time::Gesture(Gesture::PointerMove(1, Point::default())));
@@ -278,7 +278,7 @@ fn run_plays_after_returning_to_an_open_explanation() {
     page.send(Navigation::OpenView(ViewId::Why));
     load_logs(&mut page, &["infra1"]);
     page.open_location(Location::of_lesson("keys"));
-    page.settle();
+    page.sync_navigation();
     page.send(Navigation::Press(Control::PlayOrPause));
     let before = page.player.session.now();
     page.frame_after(100_000);

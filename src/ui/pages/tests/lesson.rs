@@ -86,7 +86,7 @@ pub(super) fn reloaded_lesson(previous: &Page, name: &str) -> Page {
     page.player.saved_work = previous.player.saved_work.clone();
     page.tools.lesson.start = Some(lesson::LessonStart {
         step: run.origin.as_ref().map(|it| it.step),
-        last_place: None,
+        last_lesson_step: None,
         run: Some((saved, run)),
     });
     page.send(lesson::Message::Open(name.to_owned()));

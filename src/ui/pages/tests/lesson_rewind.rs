@@ -113,7 +113,7 @@ fn notice_stays_until_the_next_action() {
     let actions: [&dyn Fn(&mut Page); 3] = [
         &|page| page.send(Lesson::Answer(0)),
         &|page| page.crash(2),
-        &|page| page.send(Navigation::StepSentence(true)),
+        &|page| page.send(Navigation::StepStatusLine(true)),
     ];
     for act in actions {
         let mut page = page_with_solved_partition();

@@ -149,7 +149,7 @@ fn submission_link_includes_the_custom_lesson() {
     let handout = SharedLesson::from_link(&link).unwrap().unwrap();
     assert_eq!(submission.lesson, handout.name());
     let lesson = quorum_lessons::Lesson::parse(handout.source_in_language("en")).unwrap();
-    assert!(submission.grade(&lesson).unwrap().is_reached);
+    assert!(submission.grade(&lesson).unwrap().is_solved);
     teacher.send_to_form(FormMessage::SetName("Ada".to_owned()));
     let link = teacher.tools.lesson.submission_link();
     assert_eq!(link, None, "changing the name invalidates the link");

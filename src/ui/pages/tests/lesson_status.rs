@@ -34,7 +34,7 @@ fn status_lines_of_first_lessons() -> BTreeSet<(usize, usize, String, String)> {
                     whole.status_line_text(),
                 ));
             };
-            for event in script.from.step..=script.end.step {
+            for event in script.start.step..=script.end.step {
                 page.player.session.seek_step(event);
                 record(&mut page);
             }

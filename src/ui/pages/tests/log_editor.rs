@@ -3,7 +3,7 @@
 use super::reload::reloaded;
 use super::*;
 use crate::ui::tools::log_editor::{Message as Edit, Question, RunKind};
-use quorum_raft_logs::{EntryId, GivenLogs, WatchGoal};
+use quorum_raft_logs::{DemonstrationGoal, EntryId, GivenLogs};
 
 const FIGURE_8: &str = "1,2,4/1,2/1,2/1/1,3";
 
@@ -176,19 +176,19 @@ fn watch_it_happen_tells_each_term_and_pauses_at_the_logs() {
 fn watched_future_starts_at_the_logs_and_pauses_at_its_outcome() {
     let mut page = editor(FIGURE_8, false);
     for (goal, caption, logs) in [
-        (WatchGoal::Win(1), "S2 has won", FIGURE_8.to_owned()),
+        (DemonstrationGoal::Win(1), "S2 has won", FIGURE_8.to_owned()),
         (
-            WatchGoal::Commit(EntryId::new(2, 2)),
+            DemonstrationGoal::Commit(EntryId::new(2, 2)),
             "is committed",
             ["1,2,4,5"; 5].join("/"),
         ),
         (
-            WatchGoal::Overwrite(EntryId::new(2, 2)),
+            DemonstrationGoal::Overwrite(EntryId::new(2, 2)),
             "is gone",
             ["1,3,5"; 5].join("/"),
         ),
     ] {
-        page.send(Edit::Run(RunKind::Future(goal)));
+        page.send(Edit::Run(RunKind::ToGoal(goal)));
         assert_eq!(cluster_logs(&page), FIGURE_8);
         assert_contains(play_to_end(&mut page).last().unwrap(), caption);
         assert_eq!(cluster_logs(&page), logs);
@@ -289,7 +289,7 @@ fn run_has_the_typed_names_and_returns_them_to_the_editor() {
                 .contains("your index 1000 is index 2"),
             text != PRINTED
         );
-        page.send(Edit::Run(RunKind::Future(WatchGoal::Overwrite(
+        page.send(Edit::Run(RunKind::ToGoal(DemonstrationGoal::Overwrite(
             EntryId::new(index, 3),
         ))));
         assert_contains(play_to_end(&mut page).last().unwrap(), outcome);

@@ -218,7 +218,7 @@ fn new_cluster_offers_the_preset_without_warnings_and_can_leave_it() {
     ));
     page.send(settings::Message::Start);
     assert_eq!(
-        page.player.frame().vitals.disabled_rules,
+        page.player.frame().health.disabled_rules,
         ["commit-own-term"]
     );
 
@@ -226,7 +226,7 @@ fn new_cluster_offers_the_preset_without_warnings_and_can_leave_it() {
     page.send(settings::Message::SetPreset(Default::default()));
     page.send(settings::Message::Start);
     assert_eq!(
-        page.player.frame().vitals.disabled_rules,
+        page.player.frame().health.disabled_rules,
         ["commit-own-term"]
     );
     assert_eq!(page.dom().texts(".rowname b")[0], "infra1");

@@ -56,7 +56,7 @@ impl Page {
 fn workbench() -> Page {
     let mut page = Page::default_workbench();
     page.advance(2_000_000);
-    assert_eq!(page.player.frame().vitals.leader, Some(NodeId(3)));
+    assert_eq!(page.player.frame().health.leader, Some(NodeId(3)));
     page
 }
 
@@ -278,7 +278,7 @@ fn embedded_playground_continues_a_recording_and_resets_to_it() {
     let (link, moment) = (teacher.player.share_fragment().unwrap(), teacher.position());
     let mut page = Page::new_playground(true, false);
     page.open_url("playground", link);
-    assert!(page.is_on(RouteId::Playground) && page.player.playback.is_playing);
+    assert!(page.is_on_route(RouteId::Playground) && page.player.playback.is_playing);
     assert_eq!(page.position(), moment);
     page.send(Client::PartitionOrHeal);
     page.play_until("[data-testid=status]", "All logs match");

@@ -89,7 +89,7 @@ fn new_page(members: usize) -> Page {
 impl Page {
     fn send(&mut self, message: impl Into<Message>) {
         self.update(message.into());
-        self.settle();
+        self.sync_navigation();
     }
 
     /// Plays the simulation for `wall_us` microseconds of wall-clock time, with no limit on CPU time.
@@ -408,7 +408,7 @@ fn page_renders_without_a_browser() {
     let mut page = new_page(5);
     page.advance(2_000_000);
     let dom = page.dom();
-    let leader = page.player.frame().vitals.leader;
+    let leader = page.player.frame().health.leader;
     assert!(leader.is_some());
     let roles = dom.member_roles();
     assert_eq!(roles.iter().filter(|role| **role == "leader").count(), 1);

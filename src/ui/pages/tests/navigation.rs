@@ -54,7 +54,7 @@ fn every_screen_of_a_visit_returns_with_back_and_forward_wherever_the_document_s
 #[test]
 fn unknown_parameters_change_nothing_and_typos_get_a_hint() {
     let tab = Tab::open("?source=newsletter&campaign=raft&members=3");
-    assert!(tab.is_on(RouteId::Home) && tab.navigator.errors().is_empty());
+    assert!(tab.is_on_route(RouteId::Home) && tab.navigator.errors().is_empty());
     assert_contains(
         &Tab::open("?lessons=keys").navigator.errors()[0],
         "Try lesson",
@@ -167,7 +167,7 @@ fn iframe_adds_no_history_entries() {
         true,
         false,
     );
-    page.settle();
+    page.sync_navigation();
     page.fetch_files();
     page.send(lesson::Message::Open("one-member".into()));
     let changes = page.take_effects(|effect| match effect {
@@ -191,7 +191,7 @@ fn anchor_on_the_home_page_leaves_playback_suspended() {
     let mut tab = Tab::open("");
     tab.send(Navigation::ExplainStatusLine);
     tab.open_location(Location::parse("#course", false));
-    tab.settle();
+    tab.sync_navigation();
     assert!(tab.player.playback.is_suspended());
 }
 
@@ -210,6 +210,6 @@ fn unknown_view_is_reported_with_the_known_ones() {
 fn router_knows_every_embeddable_panel() {
     for (name, view) in ViewId::EMBEDDABLE {
         let tab = Tab::open(&format!("?show={name}"));
-        assert!(tab.is_on(RouteId::Embed) && tab.layout.embed_views == [view]);
+        assert!(tab.is_on_route(RouteId::Embed) && tab.layout.embed_views == [view]);
     }
 }

@@ -37,9 +37,9 @@ fn result_follows_the_script_and_stays_while_it_has_errors() {
 fn each_example_keeps_its_changes_until_they_are_discarded() {
     let mut tab = Tab::open("?notes");
     type_script(&mut tab, "start 5 members");
-    tab.send(Notes::Choose(4));
+    tab.send(Notes::SelectExample(4));
     assert_contains(&previewed(&tab), "partition 3 | 3");
-    tab.send(Notes::Choose(0));
+    tab.send(Notes::SelectExample(0));
     assert_eq!(previewed(&tab), "start 5 members");
     tab.send(Notes::Draft(crate::ui::storage::DraftMessage::Discard));
     tab.send(Notes::UpdatePreview);
@@ -136,7 +136,7 @@ fn file_lists_its_blocks_and_problems_with_its_own_line_numbers() {
     assert!(dom.has("textarea[readonly]") && dom.has("#download-notes:not([disabled])"));
     assert_contains(&previewed(&tab), "Good");
 
-    tab.send(Notes::ChooseBlock(1));
+    tab.send(Notes::SelectBlock(1));
     assert_eq!(
         tab.dom()
             .attribute(".script-lines [data-mark]", "data-line"),
@@ -150,7 +150,7 @@ fn file_lists_its_blocks_and_problems_with_its_own_line_numbers() {
     );
     assert_eq!(tab.dom().texts(".notes-blocks [dir]")[2], "Cut");
     open_file(&mut tab, "a.md", FILE);
-    tab.send(Notes::ChooseBlock(2));
+    tab.send(Notes::SelectBlock(2));
     assert_contains(&previewed(&tab), "partition A | B");
     open_file(&mut tab, "a.md", &FILE.replace("A | B", "A | others"));
     assert_contains(&previewed(&tab), "partition A | others");

@@ -54,9 +54,9 @@ fn every_fault_plays_in_the_scenario_layout_with_roles_and_share() {
 #[test]
 fn block_with_the_embeds_panels_can_be_shared() {
     let mut tab = block("start 10 members\nput x 1");
-    assert!(tab.is_on(RouteId::Embed) && tab.dom().has("#share"));
+    assert!(tab.is_on_route(RouteId::Embed) && tab.dom().has("#share"));
     tab.send(Navigation::ToggleView(ViewId::Share));
-    assert!(tab.layout.is_sharing() && tab.is_on(RouteId::Embed));
+    assert!(tab.layout.is_sharing() && tab.is_on_route(RouteId::Embed));
 }
 
 #[test]
@@ -191,7 +191,7 @@ fn key_table_keeps_a_crashed_members_values() {
 #[test]
 fn no_op_entry_is_explained_before_and_after_its_commit() {
     let mut page = new_page(3);
-    while page.player.frame().vitals.leader.is_none() {
+    while page.player.frame().health.leader.is_none() {
         page.send(Time::Step(StepFilter::Step, true));
     }
     for _ in 0..2 {

@@ -17,7 +17,7 @@ fn tab_with_write(url: &str) -> Tab {
 pub(super) fn load_iframe(tab: &mut Tab, url: &str) {
     let store = RunStore::for_iframe(tab.session.clone(), tab.local.clone(), tab::fake_clock);
     tab.page = Page::start(Location::parse(url, true), store, true, false);
-    tab.settle();
+    tab.sync_navigation();
     tab.fetch_files();
 }
 

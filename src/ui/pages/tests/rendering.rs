@@ -34,10 +34,10 @@ impl Page {
 
     /// Advances the simulation until there is a leader, and returns the leader's ID.
     pub(super) fn await_leader(&mut self) -> u64 {
-        while self.player.frame().vitals.leader.is_none() {
+        while self.player.frame().health.leader.is_none() {
             self.advance(10_000);
         }
-        self.player.frame().vitals.leader.unwrap().0
+        self.player.frame().health.leader.unwrap().0
     }
 
     /// Fills in and submits the request form. `endpoint` is the ID of the member that receives the request.
@@ -322,8 +322,8 @@ fn member_faults_are_shown_as_badges() {
     let remarks = "[data-fact=machine]";
     assert!(!page.dom().has(remarks));
     for (command, badge, expected) in [
-        (Command::Stall, "disk", "disk stalled"),
-        (Command::Slow, "process", "20 ms"),
+        (Command::StallDisk, "disk", "disk stalled"),
+        (Command::SlowProcess, "process", "20 ms"),
     ] {
         page.send(PlayerMessage::RunCommand(command, ViewId::Selected));
         let dom = page.dom();

@@ -359,7 +359,7 @@ fn opened_file_leaves_the_draft_and_survives_a_reload() {
         tab.dom().texts(".draft-bar option"),
         ["Draft 1: Edited file", "Draft 2: Mine"]
     );
-    tab.press_draft(DraftMessage::Choose(1));
+    tab.press_draft(DraftMessage::Select(1));
     tab.follow_link("?lesson=keys");
     tab.send(share::Message::FileRead(Ok(
         "start 5 members\npartition S1 | S2".to_owned(),

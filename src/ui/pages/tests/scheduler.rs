@@ -3,7 +3,7 @@
 use super::*;
 use quorum_cluster::{Action, ClientId, Workload};
 use quorum_raft::Role;
-use quorum_view::{FlightView, WriteAvailability};
+use quorum_view::{InFlightMessageView, WriteAvailability};
 
 /// Plays until the next scheduled frame. Returns the delay in wall-clock milliseconds.
 fn next_frame(page: &mut Page) -> u32 {
@@ -144,7 +144,9 @@ fn outage_duration_keeps_counting_while_the_run_is_idle() {
         page.frame_after(50_000);
     }
     let lasted = page.player.session.now().since(crashed);
-    let WriteAvailability::Unavailable(shown) = page.player.side_panel_frame().vitals.writes else {
+    let WriteAvailability::Unavailable(shown) =
+        page.player.side_panel_frame().health.write_availability
+    else {
         panic!("all members are down");
     };
     assert!(lasted >= 2_000_000, "{lasted}");
@@ -179,7 +181,7 @@ fn upcoming_messages_are_prerendered_only_while_playing() {
     page.send(fixed_speed(9));
     page.frame_after(20_000);
     let left: Option<_> = upcoming(&page);
-    let id = |flight: &FlightView| flight.id;
+    let id = |flight: &InFlightMessageView| flight.id;
     assert_eq!(left.as_deref().map(id), None, "too fast to follow");
 }
 

@@ -147,7 +147,7 @@ fn image_tab_opens_on_an_animation_with_the_ring_the_log_and_the_status_line() {
     assert_contains(&dom.text(".frame-status"), "is the leader");
     assert_contains(&dom.text(".image-note"), " seconds. A GIF plays");
     assert_eq!(dom.texts(".range-marks span"), ["write ann"]);
-    tab.send(Image::SetView(ImageView::One(BlockView::Logs)));
+    tab.send(Image::SetView(ImageView::Single(BlockView::Logs)));
     assert!(
         !tab.dom().has(".image-frame .stage") && tab.dom().has(".image-frame .logs-legend text")
     );
@@ -169,7 +169,7 @@ fn log_beside_the_ring_keeps_its_values_and_the_logs_view_names_entries_by_index
             && !tab.dom().has(".image-frame .row-border")
     );
     assert!(!tab.text(".frame-status").contains("entry 9"));
-    tab.send(Image::SetView(ImageView::One(BlockView::Logs)));
+    tab.send(Image::SetView(ImageView::Single(BlockView::Logs)));
     assert_contains(&tab.text(".frame-status"), "entry 9");
 }
 
@@ -219,7 +219,7 @@ fn alt_text_of_a_still_has_the_facts_of_its_view() {
         tab.advance(30_000_000);
         tab.open_image_tab();
         tab.send(Image::SetKind(ImageKind::Still));
-        tab.send(Image::SetView(ImageView::One(view)));
+        tab.send(Image::SetView(ImageView::Single(view)));
         for has_details in [true, false] {
             tab.send(Image::SetDetails(has_details));
             let (alt, ..) = tab.copy_markdown();
@@ -345,7 +345,7 @@ fn markdown_of_a_still_names_the_saved_file_and_links_to_its_moment_and_view() {
     let mut tab = home_with_write("ann");
     tab.open_image_tab();
     tab.send(Image::SetKind(ImageKind::Still));
-    tab.send(Image::SetView(ImageView::One(BlockView::Logs)));
+    tab.send(Image::SetView(ImageView::Single(BlockView::Logs)));
     assert!(tab.copy_markdown().1.ends_with(".png"));
     tab.send(Image::Saved(StillFormat::Svg));
     assert!(!tab.dom().has("#image-markdown"));
@@ -401,7 +401,7 @@ fn printout_follows_the_image_tab() {
     assert!(tab.dom().has_text(".printout figcaption", "Mine"));
     assert_contains(&tab.dom().texts(".printout figcaption")[1], "ann");
     tab.send(Image::SetKind(ImageKind::Still));
-    tab.send(Image::SetView(ImageView::One(BlockView::Logs)));
+    tab.send(Image::SetView(ImageView::Single(BlockView::Logs)));
     tab.send(layout::Message::Print);
     assert!(tab.dom().has(".printout .across .logs-view") && !tab.dom().has(".printout .stage"));
 }
@@ -448,14 +448,16 @@ fn every_image_of_every_built_in_scenario_renders() {
         tab.open_image_tab();
         for kind in [ImageKind::Still, ImageKind::Storyboard] {
             for view in [BlockView::Logs, BlockView::Ring] {
-                tab.send(Image::SetView(ImageView::One(view)));
+                tab.send(Image::SetView(ImageView::Single(view)));
                 assert!(tab.dom().has(".image-drawing svg"), "{}", scenario.name);
             }
             assert_eq!(tab.dom().count(".image-drawing .stage"), 1);
             tab.send(Image::SetKind(kind));
         }
         tab.send(layout::Message::Print);
-        let outline = CaptionedRun::built_in(scenario.name).unwrap().outline;
+        let outline = CaptionedRun::built_in(scenario.name)
+            .unwrap()
+            .captioned_timeline;
         // A scenario that opens at its end has no steps, and so the four panels of any other run.
         let expected = if opening_position(scenario) == outline.timeline.end {
             [0, 4]
@@ -551,7 +553,7 @@ fn logs_are_linked_and_embedded_with_the_choice_to_hide_the_answers() {
     tab.press("share");
     let with_answers = tab.dom().attribute("#share-link", "value").to_owned();
     tab.send(share::Message::LinkCopied(with_answers, true));
-    tab.send(log_editor::Message::ToggleHiding);
+    tab.send(log_editor::Message::ToggleHideAnswers);
     assert_eq!(
         tab.text(".share [role=status]"),
         "",
@@ -577,7 +579,7 @@ fn logs_are_linked_and_embedded_with_the_choice_to_hide_the_answers() {
     let markdown = tab.dom().attribute("#image-markdown", "value").to_owned();
     tab.send(Image::MarkdownCopied(markdown, true));
     assert_eq!(tab.text(".image-markdown b"), "Copied.");
-    tab.send(log_editor::Message::ToggleHiding);
+    tab.send(log_editor::Message::ToggleHideAnswers);
     assert_eq!(tab.text(".image-markdown b"), "");
     for url in [link, embedded, linked] {
         let reader = Tab::open(&url);

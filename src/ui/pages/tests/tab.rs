@@ -101,7 +101,7 @@ impl Tab {
         self.history[self.index].0 = url.into();
         let store = RunStore::new(self.session.clone(), self.local.clone(), fake_clock);
         self.page = Page::start(Location::parse(url, false), store, false, false);
-        self.page.settle();
+        self.page.sync_navigation();
     }
 
     pub fn reload(&mut self) {
@@ -126,7 +126,7 @@ impl Tab {
             return self.reload();
         }
         self.page.open_location(Location::parse(self.url(), false));
-        self.page.settle();
+        self.page.sync_navigation();
         self.finish();
     }
 
@@ -138,7 +138,7 @@ impl Tab {
     /// Delivers the event that another tab has written to local storage.
     pub fn sync(&mut self) {
         self.page.sync_saved_work();
-        self.page.settle();
+        self.page.sync_navigation();
         self.finish();
     }
 

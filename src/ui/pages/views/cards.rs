@@ -76,7 +76,7 @@ pub fn view_docked_card(page: &Page) -> Option<Html> {
 /// Renders the open card with this route's additions.
 pub fn view_card(page: &Page) -> Option<Html> {
     let lesson = &page.tools.lesson;
-    let more = html! {
+    let extra_buttons = html! {
         <>
             // The playback bar offers only *Heal* now.
             if lesson.is_solving_puzzle() && page.player.has_cut_link() { {button("btn", tr!("cut.open"), Navigation::ChooseSides)} }
@@ -90,7 +90,7 @@ pub fn view_card(page: &Page) -> Option<Html> {
             }
         </>
     };
-    cards::view(&page.tools.cards, &page.player, more)
+    cards::view(&page.tools.cards, &page.player, extra_buttons)
 }
 
 /// Renders the button that stalls or resumes the disk of the card's member, if the lesson's task needs it.

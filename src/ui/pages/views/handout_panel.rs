@@ -25,7 +25,7 @@ pub fn view_panel(handout: &Handout, panel: &HandoutPanel) -> Html {
     let number = panel.number.map(|it| format!("{it}. ")).unwrap_or_default();
     let caption = StyledText::strong(&(number + &panel.caption));
     let (caption, top) = view_paragraph(&caption, &panel.caption, PADDING, CAPTION_FONT_SIZE);
-    let picture_height = picture_height(panel.view, &player, handout);
+    let picture_height = figure_height(panel.view, &player, handout);
     let (outcome, bottom) = view_paragraph(
         &StyledText::with_code(&panel.outcome),
         "",
@@ -57,9 +57,9 @@ pub fn view_panel(handout: &Handout, panel: &HandoutPanel) -> Html {
     }
 }
 
-fn picture_height(view: BlockView, player: &Player, handout: &Handout) -> f64 {
+fn figure_height(view: BlockView, player: &Player, handout: &Handout) -> f64 {
     let usage = &handout.usage;
-    let members = usage.most_members as f64;
+    let members = usage.max_members as f64;
     let clients = (usage.clients.len() + usage.other_clients.len()) as f64;
     let sides = player.frame().replication.partition_sides.len() as f64;
     match view {
@@ -75,7 +75,7 @@ fn picture_height(view: BlockView, player: &Player, handout: &Handout) -> f64 {
 
 /// Renders `text` from `top` on, aligned for the writing direction of `sample`. Returns it with its bottom edge.
 fn view_paragraph(text: &StyledText, sample: &str, top: f64, font_size: f64) -> (Html, f64) {
-    let lines = text.paragraph((WIDTH - 2.0 * PADDING) / font_size);
+    let lines = text.wrap_with_direction((WIDTH - 2.0 * PADDING) / font_size);
     let (x, anchor) = match text_direction(sample) {
         "rtl" => (WIDTH - PADDING, "end"),
         _ => (PADDING, "start"),

@@ -70,7 +70,7 @@ fn lesson_printout(page: &Page) -> Option<Html> {
 
 fn run_printout(page: &Page, view: ImageView) -> Html {
     let view = match view {
-        ImageView::One(view) => view,
+        ImageView::Single(view) => view,
         _ => page.shown_view().block_view().unwrap_or_default(),
     };
     let session = &page.player.session;

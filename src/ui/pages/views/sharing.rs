@@ -49,7 +49,7 @@ pub fn view_share_dialog(page: &Page) -> Html {
             log_editor::view_hide_checkbox(&page.tools.log_editor, tr!("sheet.hide"))
         }
         (_, true) => log_editor::view_hide_checkbox(&page.tools.log_editor, tr!("given.hide")),
-        (_, false) => share::view_subject_switch(state, tab),
+        (_, false) => share::view_content_switch(state, tab),
     };
     share::view_dialog(tab, !is_logs, options, content)
 }
@@ -94,7 +94,7 @@ pub fn view_handout_for_host(page: &Page) -> Html {
 pub fn screen_view(page: &Page) -> ImageView {
     page.shown_view()
         .block_view()
-        .map_or(ImageView::SideBySide, ImageView::One)
+        .map_or(ImageView::SideBySide, ImageView::Single)
 }
 
 /// Returns the link to the typed logs, if the screen shows valid ones.
@@ -113,7 +113,7 @@ fn open_script(page: &Page) -> Option<CaptionedScript> {
 
 /// Returns the scenario that the run is, unless the user has acted in it.
 pub fn untouched_scenario(page: &Page) -> Option<ScenarioSource> {
-    open_script(page).filter(|it| it.is_untouched(&page.player.session))?;
+    open_script(page).filter(|it| it.is_unmodified_run(&page.player.session))?;
     match page.tools.scenarios.active_name() {
         Some(name) => Some(ScenarioSource::BuiltIn(name.to_owned())),
         None => page.location().scenario(),
@@ -165,7 +165,7 @@ fn bare_still(page: &Page) -> Option<StillSource> {
         match (page.player.policy.exports, tools.image_export.view()) {
             (Exports::None | Exports::Lesson { has_image: false }, _) => return None,
             (Exports::GivenLogs, _) => StillSource::Drawing(chunks::lesson::view_exam_sheet(page)?),
-            (_, ImageView::One(BlockView::Sequence)) => {
+            (_, ImageView::Single(BlockView::Sequence)) => {
                 let options = tools.image_export.still_options()?;
                 StillSource::Drawing(sequence::view_for_image(
                     player,
@@ -174,14 +174,14 @@ fn bare_still(page: &Page) -> Option<StillSource> {
                     options.window,
                 ))
             }
-            (_, ImageView::One(BlockView::States)) => {
+            (_, ImageView::Single(BlockView::States)) => {
                 StillSource::Drawing(figures::view_states_still(player, FIGURE_IMAGE_SIZE))
             }
-            (_, ImageView::One(BlockView::Quorum)) => {
+            (_, ImageView::Single(BlockView::Quorum)) => {
                 StillSource::Drawing(figures::view_quorum_still(player, FIGURE_IMAGE_SIZE))
             }
             (_, ImageView::SideBySide) => StillSource::OnPage("#app .page .stagewrap"),
-            (_, ImageView::One(BlockView::Logs)) => StillSource::Drawing(
+            (_, ImageView::Single(BlockView::Logs)) => StillSource::Drawing(
                 log::enlarged::view_still(&tools.log, player, LOGS_IMAGE_SIZE, has_question),
             ),
             _ if has_question => {
@@ -210,7 +210,7 @@ fn image_link(page: &Page) -> Result<String, String> {
     if image.kind() != ImageKind::Still {
         location.set(Parameter::Play, None);
     }
-    if let ImageView::One(view) = image.view() {
+    if let ImageView::Single(view) = image.view() {
         location.set(
             Parameter::View,
             (view != BlockView::Ring).then(|| view.name()),

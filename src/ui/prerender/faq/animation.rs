@@ -20,9 +20,9 @@ pub(super) async fn to_json(question: &FaqQuestion, steps: &[Step]) -> String {
         for frame in &scene.keyframes {
             keyframes.push(match &frame.content {
                 KeyframeContent::State(state) => {
-                    let picture = parts.split_and_intern(&render_to_string(layout.draw_cluster(state)).await);
+                    let cluster_svg = parts.split_and_intern(&render_to_string(layout.draw_cluster(state)).await);
                     let clients = parts.split_and_intern(&render_to_string(view_client_cards(question, state)).await);
-                    json!({ "ms": frame.at_ms, "picture": picture, "clients": clients })
+                    json!({ "ms": frame.at_ms, "picture": cluster_svg, "clients": clients })
                 }
                 KeyframeContent::Message(message) => {
                     json!({ "ms": frame.at_ms, "message": message_json(message, &layout, &mut parts).await })
@@ -42,7 +42,7 @@ async fn message_json(
     let path = layout.message_ends(message.from, message.to);
     let [from, to] = path.map(|at| [at.x.round() as i64, at.y.round() as i64]);
     let width = message.label.chars().count() as f64 * 7.2 + 14.0;
-    let corner = if message.shape == Some(MessageShape::Granted) {
+    let corner = if message.shape == Some(MessageShape::Success) {
         "11"
     } else {
         "4"

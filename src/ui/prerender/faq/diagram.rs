@@ -101,7 +101,7 @@ impl DiagramLayout {
         DiagramLayout {
             member_radius: radius,
             positions: positions.collect(),
-            shows_ports: question.config.ports,
+            shows_ports: question.config.shows_ports,
             key: question.written_key().map(str::to_owned),
         }
     }
@@ -260,7 +260,7 @@ pub(super) fn view_client_cards(question: &FaqQuestion, state: &ClusterState) ->
     let cards = active.map(|(name, client)| {
         let (outcome, response) = match &client.outcome {
             ClientOutcome::Ok(value) => ("ok", format!("✓ {value}")),
-            ClientOutcome::Failed(error) | ClientOutcome::Unknown(error) => ("error", error.clone()),
+            ClientOutcome::Failed(error) | ClientOutcome::Indeterminate(error) => ("error", error.clone()),
 _ => ("pending", "…".to_owned()),
         };
         html! {
@@ -295,7 +295,7 @@ fn wrap_in_svg(content: Html) -> Html {
 /// Draws the cluster state that an FAQ page shows before its animation plays.
 pub(super) fn draw_initial_state(question: &FaqQuestion) -> Html {
     let state = question.initial_state();
-    wrap_in_svg(if question.config.shop {
+    wrap_in_svg(if question.config.shows_kubernetes_demo {
         draw_kubernetes(state)
     } else {
         DiagramLayout::new(question).draw_cluster(state)
@@ -444,8 +444,8 @@ fn draw_partition_sides(state: &ClusterState, positions: &BTreeMap<u64, Point>) 
             </text>
         });
     }
-    let ground = html! { <>{for tints}{draw_lines("wall-line", &walls)}</> };
-    (ground, labels.into_iter().collect())
+    let background = html! { <>{for tints}{draw_lines("wall-line", &walls)}</> };
+    (background, labels.into_iter().collect())
 }
 
 #[cfg(test)]

@@ -24,7 +24,7 @@ pub(super) async fn question_page(
     let (played, instructions) = lesson.steps.split_at(question.scenes.len());
     let (answer, details) = split_first_sentence(&lesson.objective);
     // The Kubernetes demo can only be animated by the app.
-    let (kind, figure) = if question.config.shop {
+    let (kind, figure) = if question.config.shows_kubernetes_demo {
         ("still-question", static_figure(question, played))
     } else {
         let json = animation::to_json(question, played).await;
@@ -67,15 +67,15 @@ fn view_try_links(question: &FaqQuestion, content: &SiteContent) -> Html {
         Some((href, content.find_lesson(target)?))
     });
     let run = app_url("play=yes") + &question.run_fragment;
-    let how = html! { {tr!("question.try-how")} };
+    let default_hint = html! { {tr!("question.try-how")} };
     let (href, hint) = match lesson {
-        Some((href, _)) if question.config.shop => (href, how),
+        Some((href, _)) if question.config.shows_kubernetes_demo => (href, default_hint),
         Some((href, lesson)) => {
             let link = html! { <a {href}>{lesson.title()}</a> };
             let hint = tr_html(key!("question.lesson"), &[("lesson", link)]);
             (run, hint)
         }
-        None => (run, how),
+        None => (run, default_hint),
     };
     html! { <p class="try"><a class="btn" {href}>{tr!("question.try")}</a>{" "}<span>{hint}</span></p> }
 }
@@ -162,12 +162,12 @@ fn scene_outcome(scene: &FaqScene) -> (bool, String) {
             return (true, format!("✓ {start}…"));
         }
         Some(ClientOutcome::Ok(value)) => return (true, format!("✓ {value}")),
-        Some(ClientOutcome::Failed(error) | ClientOutcome::Unknown(error))
+        Some(ClientOutcome::Failed(error) | ClientOutcome::Indeterminate(error))
             if error.contains("deadline") || error.contains("timed out") =>
         {
             return (false, tr!("question.no-answer").to_owned());
         }
-        Some(ClientOutcome::Failed(_) | ClientOutcome::Unknown(_)) => {
+        Some(ClientOutcome::Failed(_) | ClientOutcome::Indeterminate(_)) => {
             return (false, tr!("question.refused").to_owned());
         }
         _ if outcomes.any(|outcome| *outcome == ClientOutcome::Pending) => {

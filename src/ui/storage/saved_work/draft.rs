@@ -8,7 +8,7 @@ use super::draft_store::{DraftStore, SEPARATOR};
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum DraftMessage {
     /// Shows the draft at this index of [`Draft::all`].
-    Choose(usize),
+    Select(usize),
     Discard,
     /// Restores the draft that was discarded last.
     Undo,
@@ -80,7 +80,7 @@ impl Draft {
 
     pub fn update(&mut self, message: DraftMessage, store: &DraftStore) {
         let text = match message {
-            DraftMessage::Choose(index) => self.all.get(index).or(self.text.as_ref()).cloned(),
+            DraftMessage::Select(index) => self.all.get(index).or(self.text.as_ref()).cloned(),
             DraftMessage::Discard => {
                 store.remove(self.text().unwrap_or_default());
                 self.discarded.extend(self.text.take());

@@ -6,7 +6,7 @@ use crate::ui::player::{Permission, Player, ViewId};
 use quorum_cluster::{Action, LinkFault, Links};
 use quorum_raft::NodeId;
 use quorum_view::commands::{Direction, Parameter};
-use quorum_view::stage::CutDraft;
+use quorum_view::stage::SideAssignment;
 use quorum_words::{Key, key, tr, tr_with};
 use yew::prelude::*;
 
@@ -29,9 +29,9 @@ const FAULTS: [(Fault, Key); 5] = [
 
 #[derive(Default)]
 pub(super) struct PartitionDraft {
-    pub sides: CutDraft,
+    pub sides: SideAssignment,
     /// An index into `FAULTS`.
-    fault: usize,
+    fault_index: usize,
 }
 
 impl PartitionDraft {
@@ -44,16 +44,19 @@ impl PartitionDraft {
             .filter(|it| it.learner)
             .map(|it| it.id)
             .collect();
-        let mut sides = CutDraft::initial(&frame.member_ids, &learners, &[]);
+        let mut sides = SideAssignment::initial(&frame.member_ids, &learners, &[]);
         sides.set_sides(&frame.partition_sides);
-        PartitionDraft { sides, fault: 0 }
+        PartitionDraft {
+            sides,
+            fault_index: 0,
+        }
     }
 
     pub fn edit(&mut self, message: Message) {
         match message {
             Message::MoveMember(member, peer) => self.sides.move_member(member, peer),
             Message::SetSides(sides) => self.sides.set_sides(&sides),
-            Message::SetFault(index) => self.fault = index.min(FAULTS.len() - 1),
+            Message::SetFault(index) => self.fault_index = index.min(FAULTS.len() - 1),
             _ => {}
         }
     }
@@ -72,7 +75,7 @@ impl PartitionDraft {
             network.latency_us + default(Parameter::Latency),
             network.jitter_us,
         );
-        let action = match FAULTS[self.fault].0 {
+        let action = match FAULTS[self.fault_index].0 {
             Fault::Cut(Direction::Both) => Action::Partition { groups },
             Fault::Cut(direction) => LinkFault::Cut.action(links(direction)),
             Fault::Slow => slow.action(links(Direction::Both)),
@@ -94,9 +97,12 @@ impl PartitionDraft {
         let offered = FAULTS
             .iter()
             .filter(|it| matches!(it.0, Fault::Cut(_)) || player.permits(Permission::OtherFaults));
-        let choices = offered
-            .enumerate()
-            .map(|(index, it)| (tr_with(it.1, &[("member", &first)]), index == self.fault));
+        let choices = offered.enumerate().map(|(index, it)| {
+            (
+                tr_with(it.1, &[("member", &first)]),
+                index == self.fault_index,
+            )
+        });
         let sizes: Vec<String> = self
             .sides
             .voter_counts()

@@ -21,14 +21,14 @@ const MAX_TEXT_WIDTH: usize = 60;
 const COMPACT_QUERY: &str = "(width < 40em), (height < 26em)";
 
 /// Renders the open card, if any. `more` has the screen's own buttons.
-pub fn view(state: &State, player: &Player, more: Html) -> Option<Html> {
+pub fn view(state: &State, player: &Player, extra_buttons: Html) -> Option<Html> {
     let (target, names) = (state.target()?, &player.frame().names);
     let mut title = target_name(target, names);
     let (note, body, actions) = match &state.card {
         Card::Member(_, content) => {
             let card = content.as_ref()?;
             (
-                card.member.note,
+                card.member.status_label,
                 Some(view_member(card, player)),
                 &card.actions[..],
             )
@@ -55,11 +55,11 @@ pub fn view(state: &State, player: &Player, more: Html) -> Option<Html> {
         ),
         Card::Commands(_) | Card::Closed => ("", None, &[][..]),
     };
-    let more = (!state.is_choosing_sides()).then_some(more);
+    let extra_buttons = (!state.is_choosing_sides()).then_some(extra_buttons);
     let (in_head, in_actions) = if media_matches(COMPACT_QUERY) {
-        (more, None)
+        (extra_buttons, None)
     } else {
-        (None, more)
+        (None, extra_buttons)
     };
     Some(html! {
         <section class={classes!("detail-card", state.is_choosing_sides().then_some("sides-card"), state.has_checks().then_some("with-checks"))} tabindex="-1" aria-label={title.clone()}>
@@ -125,7 +125,7 @@ fn view_member(card: &MemberCard, player: &Player) -> Html {
                 } else {
                     <dl>{for card.keys.iter().map(|it| view_row(&it.key, it.value.clone()))}</dl>
                 }
-                if card.more_keys > 0 { <p>{tr!("keys.more", n = card.more_keys)}</p> }
+                if card.omitted_keys > 0 { <p>{tr!("keys.more", n = card.omitted_keys)}</p> }
             </div>
         </>
     }
@@ -147,7 +147,7 @@ pub fn view_just_delivered(state: &State, player: &Player) -> Html {
 }
 
 fn view_message(card: &MessageCard) -> Html {
-    html! { <><p>{card.sentence.clone()}</p>{view_fields_and_checks(card)}</> }
+    html! { <><p>{card.description.clone()}</p>{view_fields_and_checks(card)}</> }
 }
 
 fn view_fields_and_checks(card: &MessageCard) -> Html {

@@ -88,7 +88,10 @@ impl Memo for ClientCardProps {
     fn view(&self) -> Html {
         let (card, form) = (&self.card, &self.form);
         let name = tr!("playground.client", client = card.letter());
-        let pending_at = form.members.iter().find(|it| Some(it.0) == card.pending_at);
+        let pending_at = form
+            .members
+            .iter()
+            .find(|it| Some(it.0) == card.pending_endpoint);
         let response = self
             .request
             .as_ref()

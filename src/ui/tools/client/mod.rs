@@ -26,7 +26,7 @@ use quorum_view::request_form::{RequestRow, WriteStates};
 
 /// The longest time that a client waits for a response, in simulated microseconds.
 const MAX_WAIT_US: u64 = 20_000_000;
-const FIRST: ClientId = CLIENT_IDS[0];
+const FIRST_CLIENT: ClientId = CLIENT_IDS[0];
 
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub enum Message {
@@ -106,7 +106,7 @@ impl Tool for State {
 
     /// Sets the clients up for a new run or a new policy. They start with the key that the run last used.
     fn start_run(&mut self, player: &Player) {
-        let before = self.settings.key(FIRST).to_owned();
+        let before = self.settings.key(FIRST_CLIENT).to_owned();
         let mut last_used = ShownKey::default();
         last_used.update_from_start(&player.session);
         let key = Some(last_used.get())
@@ -129,8 +129,8 @@ impl Tool for State {
             Message::SetValue(client, text) => self.settings.set_value(client, text),
             Message::SetEndpoint(client, member) => {
                 self.settings.set_endpoint(client, member);
-                self.stopped_endpoints[usize::from(client != FIRST)] = Some(member);
-                if client == FIRST {
+                self.stopped_endpoints[usize::from(client != FIRST_CLIENT)] = Some(member);
+                if client == FIRST_CLIENT {
                     player.pin_endpoint(member);
                 }
             }
@@ -162,7 +162,7 @@ impl Tool for State {
         self.fail_over(player);
         let clients = player.policy.clients.iter();
         self.clients = clients
-            .map(|id| self.settings.card_for_requests(*id, &self.requests))
+            .map(|id| self.settings.card(*id, &self.requests))
             .collect();
         self.revision += 1;
     }
@@ -175,10 +175,10 @@ impl Tool for State {
 impl State {
     /// Fills in the key and value that a lesson's task needs.
     pub fn prefill(&mut self, key: String, value: Option<String>) {
-        self.settings.set_key(FIRST, key.clone());
+        self.settings.set_key(FIRST_CLIENT, key.clone());
         match &value {
-            Some(value) => self.settings.set_value(FIRST, value.clone()),
-            None => self.settings.clear_value(FIRST),
+            Some(value) => self.settings.set_value(FIRST_CLIENT, value.clone()),
+            None => self.settings.clear_value(FIRST_CLIENT),
         }
         self.task_input = value.map(|value| (key, value));
         (
@@ -199,7 +199,11 @@ impl State {
             };
         }
         let version = player.refresh_counter(RefreshFrequency::WithSidePanels);
-        let has_workload = player.frame().clients.iter().any(|it| it.load.is_some());
+        let has_workload = player
+            .frame()
+            .clients
+            .iter()
+            .any(|it| it.requests_per_second.is_some());
         if cache.panels_version.replace(version) == Some(version) && has_workload {
             return;
         }
@@ -238,7 +242,7 @@ impl State {
     fn fail_over(&mut self, player: &Player) {
         let (world, console) = (player.session.world(), player.endpoint());
         if self.followed_endpoint.replace(console) != Some(console) && has_single_form(player) {
-            self.settings.set_endpoint(FIRST, console);
+            self.settings.set_endpoint(FIRST_CLIENT, console);
         }
         let mut free = Vec::new();
         for (client, stopped) in CLIENT_IDS.into_iter().zip(&mut self.stopped_endpoints) {
@@ -261,7 +265,7 @@ impl State {
     /// Closes the menu. If that removes the focused control, the menu's button gets the focus.
     fn close_menu(&mut self, client: ClientId, player: &mut Player) {
         self.open_menu = None;
-        player.emit(Effect::Focus(if client == FIRST {
+        player.emit(Effect::Focus(if client == FIRST_CLIENT {
             ".pg:focus, .write :focus, [data-press=menu-a]"
         } else {
             ".pg:focus, [data-press=menu-b]"

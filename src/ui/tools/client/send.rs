@@ -1,6 +1,6 @@
 //! Turns a client's form into a request.
 
-use super::{FIRST, State, has_single_form};
+use super::{FIRST_CLIENT, State, has_single_form};
 use crate::ui::player::{Effect, Player, ViewId};
 use quorum_cluster::{Action, ClientId};
 use quorum_kv::Request;
@@ -17,7 +17,7 @@ const FIELDS: [[&str; 2]; 2] = [
 impl State {
     pub(super) fn send(&mut self, client: ClientId, command: ClientCommand, player: &mut Player) {
         self.fail_over(player);
-        let form = self.settings.card_for_requests(client, &self.requests);
+        let form = self.settings.card(client, &self.requests);
         let request = match self.checked_request(&form, command, player) {
             Ok(request) => request,
             Err(error) => return player.error = Some((ViewId::Write, error)),
@@ -25,7 +25,8 @@ impl State {
         // A client that runs a workload or a console command is not free for the form. A single form sends each
         // pending request from a client of its own, so that the stage shows them all.
         let clients = client_views(&player.session);
-        let has_program = |it: &ClientView| it.busy || it.paused || it.load.is_some();
+        let has_program =
+            |it: &ClientView| it.busy || it.paused || it.requests_per_second.is_some();
         let is_free =
             |it: &&ClientView| !has_program(it) && (it.pending == 0 || !has_single_form(player));
         let sender = match clients.iter().find(|it| it.id == client) {
@@ -68,7 +69,7 @@ impl State {
         }
         let parse =
             |command: ClientCommand| command.to_request(&form.key, &form.input, form.letter());
-        let index = usize::from(form.id != FIRST);
+        let index = usize::from(form.id != FIRST_CLIENT);
         let request = parse(command).inspect_err(|_| {
             let field = usize::from(parse(ClientCommand::Read).is_ok());
             player.emit(Effect::Focus(FIELDS[index][field]));

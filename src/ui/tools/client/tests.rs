@@ -26,8 +26,14 @@ fn outcomes(state: &State) -> Vec<OutcomeView> {
 fn typed_request_goes_to_the_endpoint_and_gets_a_response() {
     let (mut player, mut write) = new_fixture();
     player.pin_endpoint(NodeId(2));
-    write.update(Message::SetValue(FIRST, "ann".to_owned()), &mut player);
-    write.update(Message::Send(FIRST, ClientCommand::Write), &mut player);
+    write.update(
+        Message::SetValue(FIRST_CLIENT, "ann".to_owned()),
+        &mut player,
+    );
+    write.update(
+        Message::Send(FIRST_CLIENT, ClientCommand::Write),
+        &mut player,
+    );
     player.sync_side_panels();
     write.refresh(&player);
     assert_eq!(outcomes(&write), [OutcomeView::Pending]);
@@ -37,7 +43,10 @@ fn typed_request_goes_to_the_endpoint_and_gets_a_response() {
     player.session.advance(1_000_000);
     player.sync_side_panels();
     write.refresh(&player);
-    assert_eq!(outcomes(&write), [OutcomeView::Done(vec!["OK".to_owned()])]);
+    assert_eq!(
+        outcomes(&write),
+        [OutcomeView::Succeeded(vec!["OK".to_owned()])]
+    );
 }
 
 #[test]
@@ -47,7 +56,10 @@ fn skip_to_response_without_quorum_ends_in_unknown_outcome() {
         assert!(player.try_action(Action::Crash { member }, ViewId::Stage));
     }
     player.pin_endpoint(NodeId(2));
-    write.update(Message::Send(FIRST, ClientCommand::Write), &mut player);
+    write.update(
+        Message::Send(FIRST_CLIENT, ClientCommand::Write),
+        &mut player,
+    );
     player.sync_side_panels();
     write.refresh(&player);
     let id = write.rows[0].operation;
@@ -63,28 +75,43 @@ fn skip_to_response_without_quorum_ends_in_unknown_outcome() {
 #[test]
 fn empty_key_is_rejected_in_the_form() {
     let (mut player, mut write) = new_fixture();
-    write.update(Message::SetKey(FIRST, String::new()), &mut player);
-    write.update(Message::Send(FIRST, ClientCommand::Read), &mut player);
+    write.update(Message::SetKey(FIRST_CLIENT, String::new()), &mut player);
+    write.update(
+        Message::Send(FIRST_CLIENT, ClientCommand::Read),
+        &mut player,
+    );
     assert!(matches!(
         player.take_effects()[..],
         [Effect::Focus("[name=key]")]
     ));
     assert!(player.error_for_view(ViewId::Write).is_some());
     assert!(player.session.operations().is_empty());
-    write.update(Message::SetKey(FIRST, "name".to_owned()), &mut player);
-    write.update(Message::Send(FIRST, ClientCommand::Read), &mut player);
+    write.update(
+        Message::SetKey(FIRST_CLIENT, "name".to_owned()),
+        &mut player,
+    );
+    write.update(
+        Message::Send(FIRST_CLIENT, ClientCommand::Read),
+        &mut player,
+    );
     assert_eq!(player.error_for_view(ViewId::Write), None);
 }
 
 #[test]
 fn run_without_requests_keeps_the_input_and_clears_the_responses() {
     let (mut player, mut write) = new_fixture();
-    write.update(Message::SetKey(FIRST, "colour".to_owned()), &mut player);
-    write.update(Message::Send(FIRST, ClientCommand::Delete), &mut player);
+    write.update(
+        Message::SetKey(FIRST_CLIENT, "colour".to_owned()),
+        &mut player,
+    );
+    write.update(
+        Message::Send(FIRST_CLIENT, ClientCommand::Delete),
+        &mut player,
+    );
     player.sync_side_panels();
     write.refresh(&player);
     write.start_run(&new_fixture().0);
-    assert_eq!(write.settings.key(FIRST), "colour");
+    assert_eq!(write.settings.key(FIRST_CLIENT), "colour");
     assert_eq!(write.rows.len(), 0);
 }
 
@@ -92,7 +119,10 @@ fn run_without_requests_keeps_the_input_and_clears_the_responses() {
 fn input_that_a_task_needs_is_sent_unchanged() {
     let (mut player, mut write) = new_fixture();
     write.prefill("a ".to_owned(), Some(String::new()));
-    write.update(Message::Send(FIRST, ClientCommand::Write), &mut player);
+    write.update(
+        Message::Send(FIRST_CLIENT, ClientCommand::Write),
+        &mut player,
+    );
     assert_eq!(
         player.session.operations().get(0).unwrap().request(),
         Some(&quorum_kv::Request::put("a ", ""))

@@ -65,7 +65,7 @@ impl State {
     pub(super) fn run_job_builtin(&mut self, job: JobCommand, player: &mut Player) {
         let step = player.session.steps();
         let latest = self.latest_job_number();
-        let wanted = match job {
+        let requested = match job {
             JobCommand::List => {
                 for running in &self.background {
                     let state = if player.session.world().is_stopped(running.client) {
@@ -86,7 +86,8 @@ impl State {
             | JobCommand::Signal(number, _) => Some(number),
         };
         let mut jobs = self.background.iter();
-        let Some(index) = wanted.and_then(|_| jobs.position(|job| job.job_number == wanted)) else {
+        let Some(index) = requested.and_then(|_| jobs.position(|job| job.job_number == requested))
+        else {
             let text = "no such job; `jobs` lists them";
             self.screen.print_line(step, OutputStyle::Stderr, text);
             return self.shell.set_status(1);
@@ -113,8 +114,8 @@ impl State {
                 signal @ (JobSignal::Terminate | JobSignal::Interrupt | JobSignal::HangUp),
             ) => {
                 running.kill_signal = Some(signal);
-                let reaction = running.process.interrupt();
-                self.apply_process_effects(&mut running, reaction, player);
+                let effects = running.process.interrupt();
+                self.apply_process_effects(&mut running, effects, player);
             }
             JobCommand::Signal(_, JobSignal::Kill) if done => {
                 running.exit_code = Some(SIGKILL_EXIT_CODE)

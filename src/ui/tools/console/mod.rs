@@ -203,8 +203,8 @@ impl State {
         let prompt = if awaits_input { "> " } else { "" };
         self.echo_input(&format!("{prompt}{line}"), player);
         if awaits_input {
-            let reaction = running.send_input(&line);
-            self.apply_process_effects(&mut running, reaction, player);
+            let effects = running.send_input(&line);
+            self.apply_process_effects(&mut running, effects, player);
         } else {
             if !line.is_empty() && self.typeahead.iter().rev().all(String::is_empty) {
                 self.print_info(tr!("console.waits"), player);
@@ -252,14 +252,17 @@ impl State {
             LineResult::Clear => self.screen.clear(),
             LineResult::Incomplete => {}
             LineResult::Job(job) => self.run_job_builtin(job, player),
-            LineResult::Started(mut process, reaction) => {
+            LineResult::Started(mut process, effects) => {
                 // Read the clients from the session, because the displayed frame may predate the last command.
                 let any = || choose_client(&client_views(&player.session), player.endpoint());
-                let required = reaction.start.first().and_then(required_client_for);
+                let required = effects
+                    .programs_to_start
+                    .first()
+                    .and_then(required_client_for);
                 let client = required.unwrap_or_else(any);
                 let action = process.take_action();
                 let acts =
-                    action.is_some() || will_change_simulation(&reaction, player.session.world());
+                    action.is_some() || will_change_simulation(&effects, player.session.world());
                 // The echoed line belongs to the branch on which the command runs.
                 let echo = typed_at.and_then(|_| self.screen.take_last_at_step(step));
                 if acts && !player.session.is_live() {
@@ -277,7 +280,7 @@ impl State {
                 if self.shell.last_is_background() {
                     self.assign_job_number(&mut running);
                 }
-                self.apply_process_effects(&mut running, reaction, player);
+                self.apply_process_effects(&mut running, effects, player);
                 if let Some(Err(error)) = action.map(|action| player.session.act(action)) {
                     self.report_rejected_action(&mut running, &error, player);
                 }
@@ -320,7 +323,7 @@ impl State {
             self.history_offset.saturating_sub(1)
         };
         let line = history.len().checked_sub(self.history_offset);
-        let line = line.and_then(|at| history.get(at));
+        let line = line.and_then(|index| history.get(index));
         self.input = line.cloned().unwrap_or_default();
     }
 
@@ -334,8 +337,8 @@ impl State {
         }
         let running = self.foreground.take().or_else(|| self.background.pop());
         if let Some(mut running) = running {
-            let reaction = running.process.interrupt();
-            self.apply_process_effects(&mut running, reaction, player);
+            let effects = running.process.interrupt();
+            self.apply_process_effects(&mut running, effects, player);
             self.set_foreground_or_background(running);
             self.reap_finished(player);
         }
@@ -343,8 +346,8 @@ impl State {
 
     fn close_stdin(&mut self, player: &mut Player) {
         if let Some(mut running) = self.foreground.take() {
-            let reaction = running.process.close_input();
-            self.apply_process_effects(&mut running, reaction, player);
+            let effects = running.process.close_input();
+            self.apply_process_effects(&mut running, effects, player);
             self.foreground = Some(running);
             self.reap_finished(player);
         }
@@ -363,12 +366,12 @@ impl State {
 
 /// Returns whether a new command's initial effects (`reaction`) will change the simulation. They do if they start a
 /// client program, start a member or change a member's data. Actions that the simulation would reject don't count.
-fn will_change_simulation(reaction: &ProcessEffects, world: &World) -> bool {
-    let change = reaction.changes.first().map(|change| Action::Data {
+fn will_change_simulation(effects: &ProcessEffects, world: &World) -> bool {
+    let change = effects.data_changes.first().map(|change| Action::Data {
         change: Box::new(change.clone()),
     });
-    let launch = reaction.launch.clone();
+    let launch = effects.launch.clone();
     let launch = launch.map(|(machine, launch)| Action::Launch { machine, launch });
     let mut actions = change.into_iter().chain(launch);
-    !reaction.start.is_empty() || actions.any(|action| world.check(&action).is_ok())
+    !effects.programs_to_start.is_empty() || actions.any(|action| world.check(&action).is_ok())
 }

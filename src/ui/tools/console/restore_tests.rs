@@ -248,7 +248,7 @@ fn restore_accounts_for_a_lost_write_only_if_etcd_uses_its_data() {
             "sed -i 's|path: /var/lib/etcd$|path: {path}|' {MANIFEST}; etcdctl get a"
         ));
         assert!(page.player.session.checker().is_violated());
-        assert_eq!(page.player.frame().vitals.violated, is_violated);
+        assert_eq!(page.player.frame().health.has_violation, is_violated);
     }
 }
 

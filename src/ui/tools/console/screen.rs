@@ -63,9 +63,9 @@ pub struct Screen {
 impl Screen {
     /// Inserts `text` after all output printed up to simulation step `step`, which may be in the past.
     pub fn print(&mut self, step: u64, style: OutputStyle, text: &str) {
-        let at = self.block_count_at_step(step);
+        let index = self.block_count_at_step(step);
         let is_input = matches!(style, OutputStyle::Input | OutputStyle::PinnedInput);
-        match self.scrollback[..at].last_mut() {
+        match self.scrollback[..index].last_mut() {
             _ if text.is_empty() => {}
             Some(last) if last.step == step && last.style == style && !is_input => {
                 Rc::make_mut(last).text.push_str(text);
@@ -73,7 +73,7 @@ impl Screen {
             _ => {
                 let text = text.to_owned();
                 let block = OutputBlock { step, style, text };
-                self.scrollback.insert(at, Rc::new(block));
+                self.scrollback.insert(index, Rc::new(block));
             }
         }
         let excess = self.scrollback.len().saturating_sub(MAX_SCROLLBACK_BLOCKS);

@@ -23,13 +23,13 @@ impl State {
         for (step, program, event) in self.take_new_events(&player.session) {
             let commands = self.foreground.take().into_iter();
             let mut commands: Vec<_> = commands.chain(self.background.drain(..)).collect();
-            let mut reactions = commands.iter_mut().filter_map(|running| {
-                let reaction = running.handle_event(program, &event)?;
-                Some((running, reaction))
+            let mut pending_effects = commands.iter_mut().filter_map(|running| {
+                let effects = running.handle_event(program, &event)?;
+                Some((running, effects))
             });
-            if let Some((running, reaction)) = reactions.next() {
+            if let Some((running, effects)) = pending_effects.next() {
                 running.last_event_step = step;
-                self.apply_process_effects(running, reaction, player);
+                self.apply_process_effects(running, effects, player);
             }
             commands
                 .into_iter()
@@ -60,29 +60,29 @@ impl State {
     pub(super) fn apply_process_effects(
         &mut self,
         running: &mut ConsoleCommand,
-        mut reaction: ProcessEffects,
+        mut effects: ProcessEffects,
         player: &mut Player,
     ) {
         let step = running.last_event_step.max(running.start_step);
         match running.job_number {
-            Some(_) => self.shell.save_snapshot_files(&reaction),
-            None => self.shell.record_effects(&reaction),
+            Some(_) => self.shell.save_snapshot_files(&effects),
+            None => self.shell.record_effects(&effects),
         }
-        self.screen.print_output(step, &reaction.output);
+        self.screen.print_output(step, &effects.output);
         let now = player.session.now();
-        let wake_time = reaction.sleep_us.map(|us| now.after(us));
+        let wake_time = effects.sleep_us.map(|us| now.after(us));
         running.sleep_until = wake_time.or(running.sleep_until);
         let next = player.session.world().next_process_id();
         let mut programs = take(&mut running.client_process_ids);
         let start = |program| running.start_program_action(program);
         let act = |action| player.session.act(action);
-        let changes_files = !reaction.changes.is_empty() || reaction.launch.is_some();
-        let refused = reaction.apply_to_cluster(&mut programs, next, start, act);
+        let changes_files = !effects.data_changes.is_empty() || effects.launch.is_some();
+        let rejections = effects.apply_to_cluster(&mut programs, next, start, act);
         running.client_process_ids = programs;
-        for error in refused {
+        for error in rejections {
             self.report_rejected_action(running, &error, player);
         }
-        if let Some((machine, launch)) = reaction.launch {
+        if let Some((machine, launch)) = effects.launch {
             let started = player.session.act(Action::Launch { machine, launch });
             let member = player.session.world().member_on_machine(machine);
             let failure = member.and_then(|member| Some((member.exit_code()?, member.failure()?)));
@@ -104,7 +104,7 @@ impl State {
             // Later commands on the same line must see the changed files.
             self.shell.env.sync_with(player.session.world());
         }
-        running.exit_code = running.exit_code.or(reaction.exit);
+        running.exit_code = running.exit_code.or(effects.exit_code);
     }
 
     /// Prints why the simulation rejected one of a command's actions, and fails the command.

@@ -600,9 +600,9 @@ fn violations_after_a_restore_name_the_restore_as_the_cause() {
     page.play_secs(1);
     page.assert_output_ends_with("a\n1\n");
     let checks = checks_view(&page.player.session);
-    assert!(checks.violated > 0);
+    assert!(checks.violated_property_count > 0);
     for found in checks.rows.iter().flat_map(|row| &row.violations) {
-        let claim = &found.last().unwrap().claim;
+        let claim = &found.last().unwrap().description;
         assert!(
             claim.contains("an operator has restored a snapshot"),
             "{claim}"

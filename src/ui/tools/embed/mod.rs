@@ -191,7 +191,7 @@ impl State {
                 parameters,
             ));
         }
-        let (subject, title) = match (&self.lesson, &self.run_fragment) {
+        let (content, title) = match (&self.lesson, &self.run_fragment) {
             _ if let Some(scenario) = &self.scenario => (
                 EmbedContent::Run(scenario.fragment.clone()),
                 tr!("embed.run").to_owned(),
@@ -259,7 +259,7 @@ impl State {
             poster.retain(|it| it.is_ascii_alphabetic() || is_run);
             parameters.push(("poster", poster));
         }
-        Ok(self.with_size(subject, title, parameters))
+        Ok(self.with_size(content, title, parameters))
     }
 
     fn appearance_parameters(&self) -> impl Iterator<Item = (&'static str, String)> {

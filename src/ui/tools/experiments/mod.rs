@@ -29,7 +29,7 @@ pub struct State {
     pub is_list_open: bool,
     pub prompt: Option<ExperimentPrompt>,
     /// Whether playback has already stopped for the current prompt.
-    has_held: bool,
+    has_paused_for_prompt: bool,
 }
 
 impl Tool for State {
@@ -119,7 +119,7 @@ impl State {
             player.saved_work.finish_experiments(&[experiment.name]);
         }
         let is_due = prompt.is_urgent && player.session.next_action().is_none();
-        if !std::mem::replace(&mut self.has_held, is_due) && is_due {
+        if !std::mem::replace(&mut self.has_paused_for_prompt, is_due) && is_due {
             player.playback.hold = PlaybackHold::ForUser;
         }
         self.prompt = Some(prompt);

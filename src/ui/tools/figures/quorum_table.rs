@@ -24,7 +24,7 @@ pub fn view_quorum_buttons(player: &Player, on_select: &Callback<usize>) -> Html
 }
 
 fn view(player: &Player, room: (f64, f64), on_select: Option<&Callback<usize>>) -> Html {
-    let table = QuorumTable::new(player.frame().vitals.voters, room, on_select.is_some());
+    let table = QuorumTable::new(player.frame().health.voters, room, on_select.is_some());
     let content = html! {
         <>
             <g role="img" aria-label={tr!("quorum.formula")}>{view_label("figure-title", &table.formula)}</g>

@@ -9,7 +9,8 @@ use quorum_view::MemberView;
 use quorum_view::commands::CommandTarget;
 use quorum_view::stage::geometry::{Point, Rect, format_coord};
 use quorum_view::states::{
-    Arrow, Chip, RoleBox, Segment, SegmentKind, StatesView, Tail, TermsTimeline, Viewport,
+    Arrow, Chip, RoleBox, Segment, SegmentKind, StaleLeaderSpan, StatesView, TermsTimeline,
+    Viewport,
 };
 use quorum_words::tr;
 use web_sys::Element;
@@ -38,7 +39,7 @@ pub(super) fn view(player: &Player, size: (f64, f64), options: StatesOptions) ->
         player,
         open_member: options.open_member,
         opens_cards: player.policy.cards != CardPlacement::None,
-        seeks: player.permits(Permission::ControlPlayback),
+        can_seek: player.permits(Permission::ControlPlayback),
     };
     drawing.view(viewport)
 }
@@ -53,7 +54,7 @@ pub fn view_states_still(player: &Player, size: (f64, f64)) -> Html {
             player,
             open_member: None,
             opens_cards: false,
-            seeks: false,
+            can_seek: false,
         }
         .view(viewport),
     )
@@ -63,7 +64,7 @@ struct Drawing<'a> {
     player: &'a Player,
     open_member: Option<NodeId>,
     opens_cards: bool,
-    seeks: bool,
+    can_seek: bool,
 }
 
 impl Drawing<'_> {
@@ -115,7 +116,7 @@ impl Drawing<'_> {
             <g key={format!("{} {}", chip.member, view_width as u32)} class="member-chip" {style}>
                 <g class="member" role={if self.opens_cards { "button" } else { "img" }} tabindex={self.opens_cards.then_some("0")}
                     aria-label={chip.description.clone()} aria-pressed={self.opens_cards.then(|| (self.open_member == Some(chip.member)).to_string())}
-                    data-member={chip.member.to_string()} data-role={role_attribute(chip.role)} data-moved={chip.has_moved.then_some("")}
+                    data-member={chip.member.to_string()} data-role={role_attribute(chip.role)} data-moved={chip.has_changed_role.then_some("")}
                     data-last-selected={(self.player.selected_member() == chip.member).then_some("true")}
                     onclick={select(false).map(on_click)} onkeydown={select(true).map(|it| on_activation_key(it, true))}>
                     if is_highlighted { {view_rect("chip-highlight", Rect::sized(-6.0, -3.0, width + 12.0, height + 6.0), corner + 3.0)} }
@@ -137,13 +138,13 @@ impl Drawing<'_> {
                 </g>
             }
         });
-        let future = terms.future;
+        let future = terms.after_playhead;
         html! {
             <g role="group" aria-label={tr!("states.terms")}>
                 {view_label("figure-title", &terms.title)}
                 {view_label("figure-note", &terms.legend)}
                 <g>{for bars}</g>
-                <g>{for terms.tails.iter().map(view_tail)}</g>
+                <g>{for terms.stale_leader_spans.iter().map(view_tail)}</g>
                 if !terms.bars.is_empty() {
                     {view_rect("term-future", future, 0.0)}
                     {view_rect("term-playhead", Rect::sized(future.left - 1.0, future.top - 3.0, 2.0, future.height() + 3.0), 0.0)}
@@ -154,7 +155,7 @@ impl Drawing<'_> {
 
     fn view_segment(&self, segment: &Segment) -> Html {
         let (from, duration_us) = (segment.from, segment.duration_us);
-        let onclick = self.seeks.then(|| {
+        let onclick = self.can_seek.then(|| {
             dispatcher().reform(move |event: MouseEvent| {
                 // CSS makes the segment's ground the target.
                 let area = event
@@ -169,14 +170,14 @@ impl Drawing<'_> {
         });
         let kind = match segment.kind {
             SegmentKind::Election => "election",
-            SegmentKind::Led => "led",
-            SegmentKind::Vacant => "vacant",
+            SegmentKind::Leadership => "led",
+            SegmentKind::Leaderless => "vacant",
             _ => "collapsed",
         };
         html! {
             <g data-kind={kind}>
-                <g class="term-segment" role={if self.seeks { "button" } else { "img" }} tabindex={self.seeks.then_some("0")}
-                    aria-label={segment.description.clone()} {onclick} onkeydown={self.seeks.then(|| on_activation_key(Message::Seek(from, 0), true))}>
+                <g class="term-segment" role={if self.can_seek { "button" } else { "img" }} tabindex={self.can_seek.then_some("0")}
+                    aria-label={segment.description.clone()} {onclick} onkeydown={self.can_seek.then(|| on_activation_key(Message::Seek(from, 0), true))}>
                     <title>{segment.description.clone()}</title>
                     {view_rect("segment-ground", segment.rect, 2.0)}
                     if segment.kind == SegmentKind::Election {
@@ -211,7 +212,12 @@ fn view_arrow(arrow: &Arrow) -> Html {
             + &path_to(" ", towards(it[1], it[2], CORNER_RADIUS))
     });
     let before = arrow.points[arrow.points.len() - 2];
-    let length = ARROW_HEAD_LENGTH * if arrow.taken.is_some() { 1.4 } else { 1.0 };
+    let length = ARROW_HEAD_LENGTH
+        * if arrow.just_taken_term.is_some() {
+            1.4
+        } else {
+            1.0
+        };
     let base = tip.lerp(before, length / tip.distance(before));
     let (across_x, across_y) = ((tip.y - base.y) / 2.0, (base.x - tip.x) / 2.0);
     let line = path_to("M", start) + &corners.collect::<String>() + &path_to("L", base);
@@ -220,7 +226,7 @@ fn view_arrow(arrow: &Arrow) -> Html {
         + &path_to("L", base.moved(-across_x, -across_y))
         + "z";
     html! {
-        <g class="transition" role="img" aria-label={arrow.description.clone()} style={arrow.taken.map(term_style)} data-taken={arrow.taken.map(|_| "")}>
+        <g class="transition" role="img" aria-label={arrow.description.clone()} style={arrow.just_taken_term.map(term_style)} data-taken={arrow.just_taken_term.map(|_| "")}>
             <path class="arrow-line" d={line} />
             <path class="arrow-head" d={head} />
             {view_optional_label("arrow-label", arrow.label.as_ref())}
@@ -228,7 +234,7 @@ fn view_arrow(arrow: &Arrow) -> Html {
     }
 }
 
-fn view_tail(tail: &Tail) -> Html {
+fn view_tail(tail: &StaleLeaderSpan) -> Html {
     let rect = tail.rect;
     let line = path_to("M", Point::new(rect.left, rect.top))
         + &path_to("L", Point::new(rect.left, rect.bottom))

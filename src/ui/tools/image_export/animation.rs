@@ -45,7 +45,7 @@ pub struct AnimatedImage<D> {
     /// The timer for the preview's next frame, and the wall-clock time at which that is due.
     next_tick: Option<(Timeout, f64)>,
     /// The number of encoded frames, during an export.
-    export: Option<usize>,
+    encoded_frames: Option<usize>,
     /// The size of the file that was saved from the current inputs, in bytes.
     saved_size: Option<usize>,
     preview_width: f64,
@@ -64,7 +64,7 @@ impl<D: Drawings> Component for AnimatedImage<D> {
             index: 0,
             is_previewing: !media_matches("(prefers-reduced-motion: reduce)"),
             next_tick: None,
-            export: None,
+            encoded_frames: None,
             saved_size: None,
             preview_width: 0.0,
             preview_ref: NodeRef::default(),
@@ -95,11 +95,15 @@ impl<D: Drawings> Component for AnimatedImage<D> {
                 (self.is_previewing, self.next_tick) = (!self.is_previewing, None)
             }
             AnimationMessage::Tick => self.advance_preview(ctx),
-            AnimationMessage::SaveOrCancel if self.export.is_some() => self.restart_preview(inputs),
-            AnimationMessage::SaveOrCancel => {
-                (self.export, self.next_tick, self.saved_size) = (Some(0), None, None)
+            AnimationMessage::SaveOrCancel if self.encoded_frames.is_some() => {
+                self.restart_preview(inputs)
             }
-            AnimationMessage::Progress(frames) => self.export = self.export.and(Some(frames)),
+            AnimationMessage::SaveOrCancel => {
+                (self.encoded_frames, self.next_tick, self.saved_size) = (Some(0), None, None)
+            }
+            AnimationMessage::Progress(frames) => {
+                self.encoded_frames = self.encoded_frames.and(Some(frames))
+            }
             AnimationMessage::Encoded(file) => {
                 match file {
                     Some(file) => {
@@ -121,7 +125,7 @@ impl<D: Drawings> Component for AnimatedImage<D> {
                 link.send_message(AnimationMessage::Resized(width))
             }));
         }
-        if self.export.is_none()
+        if self.encoded_frames.is_none()
             && self.is_previewing
             && self.next_tick.is_none()
             && let Some(frame) = ctx.props().inputs.frames.get(self.index)
@@ -137,7 +141,7 @@ impl<D: Drawings> Component for AnimatedImage<D> {
         html! {
             <>
                 <div class="image-preview animated" ref={&self.preview_ref} role="img" aria-label={props.alt.clone()}>
-                    if self.export.is_some() {
+                    if self.encoded_frames.is_some() {
                         <GifDrawer<D> inputs={inputs.clone()} on_progress={link.callback(AnimationMessage::Progress)}
                             on_done={link.callback(AnimationMessage::Encoded)} />
                     } else {
@@ -163,7 +167,7 @@ impl<D: Drawings> AnimatedImage<D> {
 
     /// Ends any export. A preview that is paused shows the outcome.
     fn restart_preview(&mut self, inputs: &AnimationInputs) {
-        (self.export, self.next_tick) = (None, None);
+        (self.encoded_frames, self.next_tick) = (None, None);
         self.show_frame(
             if self.is_previewing {
                 0
@@ -207,7 +211,7 @@ impl<D: Drawings> AnimatedImage<D> {
             (tr!("image.play"), "M3.5 1l10 6-10 6z")
         };
         html! {
-            <button type="button" class="btn ghost icon" aria-label={name} title={name} disabled={self.export.is_some()}
+            <button type="button" class="btn ghost icon" aria-label={name} title={name} disabled={self.encoded_frames.is_some()}
                 onclick={ctx.link().callback(|_| AnimationMessage::TogglePreview)}>
                 <svg width="14" height="14" viewBox="0 0 14 14" aria-hidden="true"><path d={shape} fill="currentColor" /></svg>
             </button>
@@ -215,7 +219,7 @@ impl<D: Drawings> AnimatedImage<D> {
     }
 
     fn view_progress(&self, props: &AnimationProps) -> Html {
-        let status = match (&self.export, self.saved_size) {
+        let status = match (&self.encoded_frames, self.saved_size) {
             (Some(_), _) => Some(tr!("image.saving").to_owned()),
             (None, size) => size.map(|bytes| {
                 tr!(
@@ -228,7 +232,7 @@ impl<D: Drawings> AnimatedImage<D> {
         html! {
             <div class="image-progress">
                 <b role="status">{status}</b>
-                if let Some(done) = self.export {
+                if let Some(done) = self.encoded_frames {
                     <progress max={props.inputs.frames.len().to_string()} value={done.to_string()} aria-label={tr!("image.saving")} />
                 }
             </div>
@@ -241,7 +245,7 @@ impl<D: Drawings> AnimatedImage<D> {
         let onclick = ctx.link().batch_callback(|event: MouseEvent| {
             (event.detail() < 2).then_some(AnimationMessage::SaveOrCancel)
         });
-        let (class, label) = match self.export {
+        let (class, label) = match self.encoded_frames {
             Some(_) => ("btn", tr!("new.cancel").to_owned()),
             None => ("btn primary", tr!("image.save", format = "GIF")),
         };

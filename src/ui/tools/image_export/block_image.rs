@@ -138,7 +138,7 @@ fn play(mut loader: Box<ScriptLoader>) -> Job {
 }
 
 fn start_planning(run: CaptionedRun) -> Job {
-    let script = CaptionedScript::of_block(&run.outline, run.session.current_branch())
+    let script = CaptionedScript::of_block(&run.captioned_timeline, run.session.current_branch())
         .with_heartbeat_steps(run.usage.heartbeat_steps.clone());
     let clip = Clip::new(&run.session, Some(script));
     let has_only_logs = run.usage.views == [BlockView::Logs];

@@ -59,7 +59,7 @@ pub enum ImageKind {
 
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum ImageView {
-    One(BlockView),
+    Single(BlockView),
     /// The view of each step of a scenario, which is offered for an animation.
     Scripted,
     /// The two runs of a comparison, which are offered as a still while they are on screen.
@@ -68,7 +68,7 @@ pub enum ImageView {
 
 impl Default for ImageView {
     fn default() -> ImageView {
-        ImageView::One(BlockView::Ring)
+        ImageView::Single(BlockView::Ring)
     }
 }
 
@@ -162,7 +162,7 @@ impl FrameOptions<'_> {
             .filter_map(|it| Some((it.from, it.step?.0)));
         FrameOptions {
             view: match view {
-                ImageView::One(view) => view,
+                ImageView::Single(view) => view,
                 _ => caption
                     .and_then(|it| it.step)
                     .map_or(BlockView::Ring, |it| it.1),
@@ -282,7 +282,7 @@ impl Tool for State {
         if !player.open_views.iter().any(|view| view.is_share_tab()) {
             (self.run, self.shows_markdown) = (None, false);
         }
-        let naming = if self.view() == ImageView::One(BlockView::Logs) {
+        let naming = if self.view() == ImageView::Single(BlockView::Logs) {
             EntryNaming::Index
         } else {
             EntryNaming::Value
@@ -408,7 +408,8 @@ impl State {
         };
         match message {
             Message::DragHandle(handle, percent) => {
-                run.drag = range.map(|it| (handle, run.clip.moved(it, handle, percent)))
+                run.drag =
+                    range.map(|it| (handle, run.clip.range_with_handle_at(it, handle, percent)))
             }
             Message::ReleaseHandle => {
                 if let Some((handle, range)) = run.drag.take() {

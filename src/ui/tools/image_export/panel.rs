@@ -87,11 +87,11 @@ impl Tab<'_> {
             BlockView::States => states_alt_text(session, size),
             BlockView::Sequence => {
                 let fitted = || fitted_window(session, size.0, options.step);
-                let view = options.window.unwrap_or_else(fitted);
+                let window = options.window.unwrap_or_else(fitted);
                 sequence_alt_text(
                     session,
                     &DiagramOptions {
-                        view,
+                        window,
                         size,
                         member: None,
                         message: None,
@@ -128,7 +128,8 @@ impl Tab<'_> {
             .then(|| (ImageView::Scripted, tr!("image.script-views")));
         let compared = (is_still && self.run.screen_view == ImageView::SideBySide)
             .then(|| (ImageView::SideBySide, tr!("what-if.both")));
-        let views = BlockView::ALL.map(|it| (ImageView::One(it), tr(ViewId::of(it).info().title)));
+        let views =
+            BlockView::ALL.map(|it| (ImageView::Single(it), tr(ViewId::of(it).info().title)));
         let views = scripted.into_iter().chain(views).chain(compared);
         let views = views.map(|(it, name)| segment_button(name, it == view, Message::SetView(it)));
         html! {
@@ -139,7 +140,7 @@ impl Tab<'_> {
                 if self.offers_details() {
                     <label>
                         <input type="checkbox" checked={!state.omits_details} onclick={on_click(Message::SetDetails(state.omits_details))} />
-                        {if view == ImageView::One(BlockView::Ring) { tr!("image.details") } else { tr!("image.status-line") }}
+                        {if view == ImageView::Single(BlockView::Ring) { tr!("image.details") } else { tr!("image.status-line") }}
                     </label>
                 }
                 if state.kind == ImageKind::Storyboard && self.run.scenario.is_none() { {self.run.storyboard.view_caption_fields()} }
@@ -222,7 +223,7 @@ impl Tab<'_> {
             _ => (self.captioned_alt_text(FIGURE_IMAGE_SIZE), Vec::new()),
         };
         let view = match state.view() {
-            ImageView::One(view) => view.name(),
+            ImageView::Single(view) => view.name(),
             _ => "",
         };
         let options = [

@@ -30,7 +30,7 @@ pub fn view(clip: &Clip, range: TimeRange) -> Html {
                 onpointerup={dispatcher().reform(|_: PointerEvent| Message::ReleaseHandle)} />
         }
     };
-    let marks = clip.marks().iter().map(|mark| {
+    let marks = clip.markers().iter().map(|mark| {
         html! { <u style={format!("--at:{}%", format_coord(mark.percent))}><span>{mark.label.clone()}</span></u> }
     });
     html! {

@@ -19,7 +19,7 @@ use crate::ui::player::{Chunk, Effect, Player, Tool};
 use crate::ui::router::{Location, RouteId};
 use crate::ui::scheduler::Shared;
 use excerpt::LogExcerpt;
-use quorum_incident::{Incident, IncidentMember, ReadError, Reader, mask, stamp, ticket};
+use quorum_incident::{Incident, IncidentMember, ReadError, Reader, anonymize, stamp, ticket};
 use quorum_incident::{MAX_FILES, MAX_LINK_CHARS, MAX_TOTAL_BYTES};
 use quorum_incident_view::{IncidentScene, IncidentViewModel, replay};
 use quorum_words::tr;
@@ -323,7 +323,7 @@ impl State {
         if self.shares_real_names {
             self.incident_with_edited_names()
         } else {
-            mask(&self.incident)
+            anonymize(&self.incident)
         }
     }
 
@@ -343,7 +343,7 @@ impl State {
         self.view_model = Shared::new(IncidentViewModel::new(self.incident_with_edited_names()));
         (self.share_link, self.report) = (None, None);
         if let Some(incident) = &mut player.incident {
-            incident.set_drawn(self.view_model.to_rc());
+            incident.set_model(self.view_model.to_rc());
         }
     }
 
@@ -364,8 +364,8 @@ impl State {
 fn read_error_text(error: &ReadError) -> String {
     match error {
         ReadError::LimitExceeded => {
-            let most = MAX_TOTAL_BYTES >> 20;
-            tr!("incident.too-much", most = most, files = MAX_FILES)
+            let max_mib = MAX_TOTAL_BYTES >> 20;
+            tr!("incident.too-much", most = max_mib, files = MAX_FILES)
         }
         ReadError::Corrupt(name) => tr!("incident.damaged", file = name),
     }

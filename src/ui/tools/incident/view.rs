@@ -63,7 +63,7 @@ impl Memo for IncidentProps {
         let split = first_stop.map_or(summary.availability.len(), |stop| stop + 1);
         let (writes, rest) = summary.availability.split_at(split);
         let groups = sentences::group_findings(incident);
-        let more = groups.len().saturating_sub(INITIALLY_SHOWN_FINDINGS);
+        let hidden_count = groups.len().saturating_sub(INITIALLY_SHOWN_FINDINGS);
         // The most severe finding that has advice shows it even while collapsed.
         let advised = groups
             .iter()
@@ -79,9 +79,9 @@ impl Memo for IncidentProps {
                 if !summary.no_problems.is_empty() { <p>{summary.no_problems}</p> }
                 {self.view_warnings()}
                 <ol class="plain findings">{first}</ol>
-                if more > 0 {
+                if hidden_count > 0 {
                     <details>
-                        <summary>{tr!("incident.more", n = more)}</summary>
+                        <summary>{tr!("incident.more", n = hidden_count)}</summary>
                         <ol class="plain findings" start={(INITIALLY_SHOWN_FINDINGS + 1).to_string()}>{for findings}</ol>
                     </details>
                 }
@@ -143,7 +143,7 @@ impl IncidentProps {
     /// Renders the distinct warnings and errors, most important first, and the count of lines that couldn't be read.
     fn view_warnings(&self) -> Html {
         let list = sentences::describe_warnings(&self.view_model.incident);
-        let more = list.entries.len().saturating_sub(INITIALLY_SHOWN_WARNINGS);
+        let hidden_count = list.entries.len().saturating_sub(INITIALLY_SHOWN_WARNINGS);
         let is_empty = list.entries.is_empty();
         let mut entries = list
             .entries
@@ -158,14 +158,14 @@ impl IncidentProps {
                     <h2>{list.heading}</h2>
                     <ul class="plain">{first}</ul>
                 }
-                if more > 0 {
+                if hidden_count > 0 {
                     <details>
-                        <summary>{tr!("incident.more", n = more)}</summary>
+                        <summary>{tr!("incident.more", n = hidden_count)}</summary>
                         <ul class="plain">{for entries}</ul>
                         if !list.omitted.is_empty() { <p>{list.omitted}</p> }
                     </details>
                 }
-                if let Some((text, line)) = list.unread { <p>{text}{" "}{self.view_line_link(line)}</p> }
+                if let Some((text, line)) = list.unparsed_lines { <p>{text}{" "}{self.view_line_link(line)}</p> }
             </div>
         }
     }
@@ -216,9 +216,9 @@ impl IncidentProps {
 
         let raw = incident.quoted_line(line).unwrap_or_default();
         let text = match summarize_line(raw) {
-            Some(gist) => html! {
+            Some(line_summary) => html! {
                 <details class="gist">
-                    <summary><code><time>{gist.formatted_time()}</time>{" "}{gist.message}</code></summary>
+                    <summary><code><time>{line_summary.formatted_time()}</time>{" "}{line_summary.message}</code></summary>
                     <code>{raw.to_owned()}</code>
                 </details>
             },

@@ -19,12 +19,12 @@ pub fn view(view: &ChecksView, player: &Player) -> Html {
         <div class="checks" data-testid="checks">
             <div class="sect">
                 <h2>{tr!("checks.about")}</h2>
-                if view.violated == 0 {
-                    <p><span class="ok">{"✓ "}</span>{tr!("checks.held", n = group_digits(view.checked))}</p>
+                if view.violated_property_count == 0 {
+                    <p><span class="ok">{"✓ "}</span>{tr!("checks.held", n = group_digits(view.check_count))}</p>
                 } else if let Some(writes) = discarded_writes(checker) {
-                    <p>{format!("{}. {}", writes.sentence, tr!("checks.discarded"))}</p>
+                    <p>{format!("{}. {}", writes.description, tr!("checks.discarded"))}</p>
                 } else {
-                    <p class="error">{format!("✕ {}", tr!("checks.broken", n = view.violated))}</p>
+                    <p class="error">{format!("✕ {}", tr!("checks.broken", n = view.violated_property_count))}</p>
                 }
                 if !view.rows.iter().all(is_checked) {
                     <p class="faint">{tr!("checks.after-recovery")}</p>
@@ -36,10 +36,10 @@ pub fn view(view: &ChecksView, player: &Player) -> Html {
                     tr!("search.open")
                 }</button>
             </div>
-            if !view.rules.is_empty() {
+            if !view.disabled_rules.is_empty() {
                 <div class="sect">
                     <h2>{tr!("checks.rules")}</h2>
-                    <ul class="check-list">{for view.rules.iter().map(view_disabled_rule)}</ul>
+                    <ul class="check-list">{for view.disabled_rules.iter().map(view_disabled_rule)}</ul>
                 </div>
             }
         </div>
@@ -47,23 +47,25 @@ pub fn view(view: &ChecksView, player: &Player) -> Html {
 }
 
 fn view_property(row: &CheckRow, is_checked: bool, now: Position) -> Html {
-    let (class, sign, verdict) = status_class_icon_text(row, is_checked);
+    let (class, icon, verdict) = status_class_icon_text(row, is_checked);
     let is_linearizability = row.property == Property::Linearizability;
     let shows_verdict = class != "ok" || is_linearizability;
-    let more = row.violated.saturating_sub(row.violations.len() as u64);
+    let omitted_count = row
+        .violation_count
+        .saturating_sub(row.violations.len() as u64);
     html! {
         <li>
             <details open={!row.violations.is_empty()} data-property={row.property.name()} data-verdict={class}>
                 <summary>
-                    <span {class} aria-hidden="true">{sign}</span>
+                    <span {class} aria-hidden="true">{icon}</span>
                     <span>{row.name.clone()}{" "}
                         <span class={if shows_verdict { class } else { "visually-hidden" }}>{verdict}</span></span>
-                    <span class="mono faint">{tr!("checks.count", n = group_digits(row.checked))}</span>
+                    <span class="mono faint">{tr!("checks.count", n = group_digits(row.check_count))}</span>
                 </summary>
                 <p class="faint">{row.description}</p>
                 {for row.violations.iter().map(|evidence| view_violation(evidence, now))}
-                if more > 0 && !row.violations.is_empty() {
-                    <p class="faint">{tr!("checks.more", n = more)}</p>
+                if omitted_count > 0 && !row.violations.is_empty() {
+                    <p class="faint">{tr!("checks.more", n = omitted_count)}</p>
                 }
             </details>
         </li>
@@ -85,7 +87,7 @@ fn view_violation(evidence: &[EvidenceView], now: Position) -> Html {
 }
 
 fn view_evidence(name: &'static str, evidence: &EvidenceView, now: Position) -> Html {
-    let (at, claim) = (evidence.at, evidence.claim.clone());
+    let (at, claim) = (evidence.at, evidence.description.clone());
     let is_current = at.step == now.step;
     let claim = match evidence.operation {
         Some(id) => html! {
@@ -110,19 +112,25 @@ fn status_class_icon_text(
 ) -> (&'static str, &'static str, String) {
     let is_linearizability = row.property == Property::Linearizability;
     let text = |key| tr(key).to_owned();
-    match row.verdict {
+    match row.status {
         CheckStatus::Violated if is_linearizability => {
             ("error", "✕", text(key!("checks.linear.violated")))
         }
-        CheckStatus::Violated => ("error", "✕", tr!("checks.violated", n = row.violated)),
-        CheckStatus::Unknown { budget, groups } => {
+        CheckStatus::Violated => (
+            "error",
+            "✕",
+            tr!("checks.violated", n = row.violation_count),
+        ),
+        CheckStatus::Inconclusive { budget, groups } => {
             let budget = group_digits(budget);
             let text = tr!("checks.unknown", groups = groups, budget = budget);
             ("warn", "?", text)
         }
         _ if !is_checked => ("faint", "–", text(key!("checks.stopped"))),
-        CheckStatus::NotYet if row.later.is_none() => ("faint", "·", text(key!("checks.not-yet"))),
-        CheckStatus::Holds | CheckStatus::NotYet => match row.later {
+        CheckStatus::NotChecked if row.upcoming_violation.is_none() => {
+            ("faint", "·", text(key!("checks.not-yet")))
+        }
+        CheckStatus::Holds | CheckStatus::NotChecked => match row.upcoming_violation {
             Some(at) => ("warn", "✓", tr!("checks.later", time = at.time)),
             None if is_linearizability => ("ok", "✓", text(key!("checks.linear.holds"))),
             None => ("ok", "✓", text(key!("checks.holds"))),

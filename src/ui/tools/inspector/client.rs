@@ -54,9 +54,9 @@ fn view_details(client: &ClientView, names: &Names) -> Html {
     let member = names.member(client.member);
     let operation = client.operation.as_ref();
     let waiting = operation.filter(|operation| operation.outcome == OutcomeView::Pending);
-    let last = client.last.as_ref().map(|last| {
+    let last = client.last_completed.as_ref().map(|last| {
         let response = match &last.outcome {
-            OutcomeView::Done(lines) => lines.join(" "),
+            OutcomeView::Succeeded(lines) => lines.join(" "),
             OutcomeView::Failed(text) | OutcomeView::Indeterminate(text) => text.clone(),
             OutcomeView::Pending => String::new(),
         };
@@ -70,7 +70,7 @@ fn view_details(client: &ClientView, names: &Names) -> Html {
                 {name_value_row(tr!("client.waits"), waiting.command.clone().into())}
             }
             if let Some(last) = last { {name_value_row(tr!("client.last"), last)} }
-            if let Some(rate) = client.load { {name_value_row(tr!("client.load"), rate.into())} }
+            if let Some(rate) = client.requests_per_second { {name_value_row(tr!("client.load"), rate.into())} }
         </dl>
     }
 }

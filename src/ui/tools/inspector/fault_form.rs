@@ -19,13 +19,13 @@ impl Memo for Shared<Selection> {
     fn view(&self) -> Html {
         let selection: &Selection = self;
         let sections = Section::SHOWN_IN_FORM.map(|section| view_section(section, selection));
-        let lasts = labeled_number_input(
+        let duration_field = labeled_number_input(
             "lasts".to_owned(),
             DURATION_INPUT_SPEC.name,
             &selection.duration_input,
             Message::SetFaultDuration,
         );
-        let at = labeled_number_input(
+        let start_time_field = labeled_number_input(
             "at".to_owned(),
             START_TIME_INPUT_SPEC.name,
             &selection.start_time_input,
@@ -34,7 +34,7 @@ impl Memo for Shared<Selection> {
         let fields = html! {
             <>
                 <div class="row when">
-                    <span>{lasts}{" s"}</span><span>{at}{" s"}</span>
+                    <span>{duration_field}{" s"}</span><span>{start_time_field}{" s"}</span>
                     <small class="faint">{tr!("command.when-hint")}</small>
                 </div>
                 {for sections}

@@ -47,7 +47,7 @@ impl State {
         let disk = disk.filter(|disk| disk.member == member.id);
         let role = match member.role {
             // The note says whether the member crashed, was removed, or failed to start.
-            RoleView::Crashed => member.note.to_string(),
+            RoleView::Crashed => member.status_label.to_string(),
             role => names::role_and_term_text(role, member.term),
         };
         html! {
@@ -77,7 +77,7 @@ impl State {
 fn view_keys(member: &MemberView, disk: Option<&DiskView>) -> Html {
     let is_down = member.role == RoleView::Crashed;
     let (keys, more) = if is_down {
-        disk.map_or((&[][..], 0), |disk| (&disk.keys, disk.more_keys))
+        disk.map_or((&[][..], 0), |disk| (&disk.keys, disk.omitted_keys))
     } else {
         (&member.keys[..], 0)
     };
@@ -151,7 +151,7 @@ fn view_details(member: &MemberView, disk: Option<&DiskView>, names: &Names) -> 
         Some(member.revision)
     };
     let lost = disk.and_then(|disk| lost_writes_text(disk.lost_writes));
-    let remarks = &member.machine.remarks;
+    let remarks = &member.machine.fault_labels;
     html! {
         <>
             if is_down { <p class="on-disk" data-testid="on-disk">{tr!("look.on-disk")}{" "}{lost}</p> }

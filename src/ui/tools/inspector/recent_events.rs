@@ -36,7 +36,7 @@ impl Memo for RecentEventsProps {
         let events = self.events.iter().skip(hidden).map(|event| {
             // The key lets Yew reuse each row's element when newer events are appended.
             html! {
-                <li key={event.number} class={if event.major { "major" } else { "faint" }}>
+                <li key={event.trace_index} class={if event.major { "major" } else { "faint" }}>
                     <span class="mono">{names::format_seconds(event.time)}</span>
                     <span>{view_spans(&event.description, &self.member_names)}</span>
                 </li>

@@ -3,7 +3,7 @@
 use super::{CROWDED_MEMBER_COUNT, State};
 use crate::ui::components::{election_timer_arc, leader_crown, role_attribute, term_style};
 use quorum_cluster::Address;
-use quorum_view::knowledge::{Knowledge, Peer, TermColorText};
+use quorum_view::knowledge::{Knowledge, Peer, TermColouredText};
 use quorum_view::stage::geometry::{Point, ring_angle};
 use quorum_view::{RoleView, names};
 use quorum_words::tr;
@@ -53,10 +53,10 @@ pub fn view_diagram(state: &State) -> Html {
                     Ok(message) => html! {
                         <div class="mail" style={hue} data-testid="mail">
                             <p class="from"><b>{message.sender.clone()}</b>{" "}<span>{message.label.clone()}</span></p>
-                            {for message.lines.iter().map(|text| html! { <p>{view_term_colored_sentence(text)}</p> })}
+                            {for message.lines.iter().map(|text| html! { <p>{view_term_colored_text(text)}</p> })}
                         </div>
                     },
-                    Err(silence) => html! { <div class="mail none" data-testid="mail"><p>{silence.clone()}</p></div> },
+                    Err(empty_text) => html! { <div class="mail none" data-testid="mail"><p>{empty_text.clone()}</p></div> },
                 }}
                 <ul>{for peers}</ul>
             </div>
@@ -117,14 +117,14 @@ fn view_peer(peer: &Peer) -> Html {
                 <text class="number" y={if peer.term.is_some() { "0" } else { "7" }}>{peer.monogram.clone()}</text>
                 if let Some(term) = peer.term { <text class="term-number" y="17">{format!("T{term}")}</text> }
             </svg>
-            <p><b>{peer.name.clone()}</b>{" "}<span>{peer.heard.clone()}</span></p>
+            <p><b>{peer.name.clone()}</b>{" "}<span>{peer.last_contact_text.clone()}</span></p>
             if let Some(term) = peer.term { <p class="visually-hidden">{" "}{tr!("know.term", n = term)}</p> }
         </>
     }
 }
 
 /// Renders a sentence in which the Raft term, if there is one, is shown in that term's color.
-pub(super) fn view_term_colored_sentence(line: &TermColorText) -> Html {
+pub(super) fn view_term_colored_text(line: &TermColouredText) -> Html {
     html! {
         <>
             {line.before.clone()}

@@ -1,6 +1,6 @@
 //! The table of one member's log, role, vote and timer. Its peers' logs, which it cannot see, are placeholders.
 
-use super::diagram::view_term_colored_sentence;
+use super::diagram::view_term_colored_text;
 use super::{CROWDED_MEMBER_COUNT, Message, State};
 use crate::ui::components::{
     button, cell_aria_label, cell_state_attribute, cell_text, term_style, view_cell_content,
@@ -30,13 +30,13 @@ pub fn view_own_state(state: &State, can_seek: bool) -> Html {
             view_peer_log(peer)
         }
     });
-    let facts = known.own_state.iter().map(|fact| {
+    let state_rows = known.own_state.iter().map(|state_row| {
         html! {
-            <div data-vote={fact.has_voted.map(|_| "true")}>
-                <dt>{fact.name}</dt>
+            <div data-vote={state_row.has_voted.map(|_| "true")}>
+                <dt>{state_row.name}</dt>
                 <dd>
-                    {view_term_colored_sentence(&fact.line)}
-                    if fact.has_voted == Some(true) && can_seek { {" "}{button("quiet", tr!("know.vote.go"), Message::SeekToVote)} }
+                    {view_term_colored_text(&state_row.line)}
+                    if state_row.has_voted == Some(true) && can_seek { {" "}{button("quiet", tr!("know.vote.go"), Message::SeekToVote)} }
                 </dd>
             </div>
         }
@@ -45,7 +45,7 @@ pub fn view_own_state(state: &State, can_seek: bool) -> Html {
         <section class="has" tabindex="0" aria-label={tr!("know.has")} data-testid="has">
             <h2>{tr!("know.has")}</h2>
             <ul>{for rows}</ul>
-            <dl>{for facts}</dl>
+            <dl>{for state_rows}</dl>
             if !rest.is_empty() { <ul>{for rest.into_iter().map(view_peer_log)}</ul> }
         </section>
     }

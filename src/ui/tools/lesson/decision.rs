@@ -5,7 +5,7 @@ use super::{OpenLesson, State};
 use crate::ui::components::button;
 use crate::ui::player::{Navigation, Player};
 use quorum_lesson_view::{ClientExchange, Passage};
-use quorum_lessons::{Guide, Moral, PlayedDecision, StepPhase, StyledSpan};
+use quorum_lessons::{Guide, PlayedDecision, StepPhase, StyledSpan, Takeaway};
 use quorum_timeline::MarkerKind;
 use quorum_view::inspector::why::Topic;
 use quorum_view::rules;
@@ -28,9 +28,9 @@ fn shows_rules_table(guide: &Guide) -> bool {
     guide.phase() == StepPhase::Finished && raft_rules_by_step(guide).next().is_some()
 }
 
-fn raft_rules_by_step(guide: &Guide) -> impl Iterator<Item = (usize, &Moral)> {
+fn raft_rules_by_step(guide: &Guide) -> impl Iterator<Item = (usize, &Takeaway)> {
     let steps = guide.lesson().steps.iter().enumerate();
-    steps.filter_map(|(index, step)| Some((index, step.moral()?)))
+    steps.filter_map(|(index, step)| Some((index, step.takeaway()?)))
 }
 
 /// Renders the prompt that replaces the status line while the student makes a decision.
@@ -67,14 +67,14 @@ pub fn view_reveal_animation(state: &State) -> Html {
 /// Returns the heading and text for the outcome of the student's decision, or `None` if there is no outcome to show.
 fn describe_outcome(open: &OpenLesson) -> Option<(&'static str, Vec<StyledSpan>)> {
     let guide = &open.guide;
-    let moral = guide.step().moral();
+    let moral = guide.step().takeaway();
     let plain = |text: &str| StyledSpan {
         text: text.to_owned(),
         ..StyledSpan::default()
     };
     match open.rule_violation.as_ref().map(|impact| &impact.violation) {
-        Some(Some(broken)) => {
-            let fallback = || vec![plain(rules::property_description(broken.property))];
+        Some(Some(violation)) => {
+            let fallback = || vec![plain(rules::property_description(violation.property))];
             let property = moral.map_or_else(fallback, |moral| moral.safety_property.clone());
             Some((tr!("lesson.broken"), property))
         }
@@ -92,7 +92,7 @@ fn describe_outcome(open: &OpenLesson) -> Option<(&'static str, Vec<StyledSpan>)
 /// Renders the outcome of a decision: the violated safety property and the affected clients after a wrong answer, or
 /// the Raft rule to remember after a correct one.
 pub(super) fn view_outcome(open: &OpenLesson) -> Html {
-    let Some((heading, sentence)) = describe_outcome(open) else {
+    let Some((heading, description)) = describe_outcome(open) else {
         return Html::default();
     };
     let clients = open
@@ -103,7 +103,7 @@ pub(super) fn view_outcome(open: &OpenLesson) -> Html {
     html! {
         <section class="consequence" data-harm={open.rule_violation.is_some().to_string()} data-testid="outcome">
             <h2>{heading}</h2>
-            if !sentence.is_empty() { <p>{view_spans(&sentence)}</p> }
+            if !description.is_empty() { <p>{view_spans(&description)}</p> }
             if !clients.is_empty() { <ul>{clients}</ul> }
         </section>
     }
@@ -111,7 +111,7 @@ pub(super) fn view_outcome(open: &OpenLesson) -> Html {
 
 fn view_client_exchange(exchange: &ClientExchange) -> Html {
     html! {
-        <li data-bad={exchange.is_bad.to_string()}>
+        <li data-bad={exchange.is_anomalous.to_string()}>
             <span>{exchange.client.clone()}</span>{" "}<code>{exchange.command.clone()}</code>{" "}<b>{exchange.response.clone()}</b>
         </li>
     }
@@ -119,16 +119,16 @@ fn view_client_exchange(exchange: &ClientExchange) -> Html {
 
 /// Returns the outcome of a decision as plain text, to be appended to the screen reader announcement.
 pub(super) fn outcome_announcement(open: &OpenLesson) -> String {
-    let Some((heading, sentence)) = describe_outcome(open) else {
+    let Some((heading, description)) = describe_outcome(open) else {
         return String::new();
     };
-    let sentence: String = sentence.iter().map(|span| &span.text[..]).collect();
+    let description: String = description.iter().map(|span| &span.text[..]).collect();
     let clients = open
         .rule_violation
         .iter()
         .flat_map(|impact| &impact.clients);
     let clients = clients.map(|c| format!(" {}, {}: {}.", c.client, c.command, c.response));
-    format!(" {heading}: {sentence}{}", clients.collect::<String>())
+    format!(" {heading}: {description}{}", clients.collect::<String>())
 }
 
 /// Renders the table of all Raft rules that the lesson covers, each with the safety property that it protects.

@@ -63,7 +63,7 @@ impl State {
     pub(super) fn open_file(&mut self, file: Result<String, String>, player: &mut Player) {
         match file {
             Ok(text) => self.show_file(script_to_lesson_markdown(&text).unwrap_or(text), player),
-            Err(why) => self.error = Some(why),
+            Err(error) => self.error = Some(error),
         }
         // Only the editor shows that a statement fails in the current edition.
         if let Some(open) = &self.lesson_to_activate {

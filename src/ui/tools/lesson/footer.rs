@@ -44,11 +44,11 @@ pub fn view_footer(state: &State) -> Html {
 /// Renders the lesson's *Next* button. `is_retry` is whether it leads back to a decision that the student got wrong.
 fn view_next_button(page: &LessonPage, state: &State, is_retry: bool) -> Html {
     let plays_script = state.guide().is_some_and(Guide::next_plays_script);
-    let label = match page.forward {
+    let label = match page.forward_label {
         _ if plays_script => tr!("lesson.watch").to_owned(),
         ForwardLabel::Next if is_retry => tr!("lesson.again").to_owned(),
         ForwardLabel::Next | ForwardLabel::Continue => tr!("lesson.next").to_owned(),
-        ForwardLabel::Skip if page.phase == StepPhase::Playing && page.answer.is_some() => {
+        ForwardLabel::Skip if page.phase == StepPhase::Playing && page.chosen_answer.is_some() => {
             tr!("lesson.skip-to-result").to_owned()
         }
         ForwardLabel::Skip => tr!("lesson.skip").to_owned(),
@@ -64,7 +64,7 @@ fn view_next_button(page: &LessonPage, state: &State, is_retry: bool) -> Html {
             }
         },
     };
-    let is_primary = page.forward != ForwardLabel::Skip && !page.is_exploring;
+    let is_primary = page.forward_label != ForwardLabel::Skip && !page.is_exploring;
     let step_id = format!("{} {}", state.name().unwrap_or_default(), page.step.0);
     html! { <NextButton {label} {is_primary} {is_retry} {plays_script} {step_id} phase={page.phase} /> }
 }

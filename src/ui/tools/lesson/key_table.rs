@@ -26,7 +26,7 @@ pub fn view_key_table(state: &State, player: &Player) -> Html {
     let is_crashed = |column: usize| stored.members[column].2.is_none();
     let members = player.frame().members.iter().zip(&stored.members).map(|(member, (_, term, revision))| {
         let style = term_style(revision.map_or(Term(0), |_| *term));
-        html! { <th scope="col" class="name" {style}>{&member.name}if revision.is_none() { {" "}<small>{member.note}</small> }</th> }
+        html! { <th scope="col" class="name" {style}>{&member.name}if revision.is_none() { {" "}<small>{member.status_label}</small> }</th> }
     });
     let view_cell = |(column, text): (usize, Option<String>)| {
         html! { <td class={is_crashed(column).then_some("crashed")}>{text.unwrap_or_else(|| "–".into())}</td> }
@@ -48,9 +48,9 @@ pub fn view_key_table(state: &State, player: &Player) -> Html {
             <table>
                 <thead><tr><th scope="col">{tr!("lesson.key")}</th>{for members}</tr></thead>
                 <tbody>{for rows}</tbody>
-                <tfoot><tr data-spoken={mentioned.revision.to_string()}><th scope="row">{tr!("lesson.revision")}</th>{for revisions}</tr></tfoot>
+                <tfoot><tr data-spoken={mentioned.has_revision.to_string()}><th scope="row">{tr!("lesson.revision")}</th>{for revisions}</tr></tfoot>
             </table>
-            if stored.more > 0 { <p class="faint">{tr!("lesson.more-keys", n = stored.more)}</p> }
+            if stored.omitted_keys > 0 { <p class="faint">{tr!("lesson.more-keys", n = stored.omitted_keys)}</p> }
             if !files.is_empty() {
                 // The files would give away the answer to a question about them.
                 <table class="files" style={state.is_asking(player).then_some("visibility:hidden")}>
@@ -68,12 +68,14 @@ fn table_columns(table: &lesson::KeyTable) -> usize {
     const MIN_WIDTH_AND_GAP: (usize, usize) = (8, 2);
     /// The width at which a key wraps.
     const MAX_KEY_WIDTH: usize = 28;
-    let (least, gap) = MIN_WIDTH_AND_GAP;
+    let (min_width, gap) = MIN_WIDTH_AND_GAP;
     let keys = table.keys.iter().map(|(key, _)| display_width(key));
     let values = table
         .keys
         .iter()
         .flat_map(|(_, values)| values.iter().flatten());
-    let value = values.map(|it| display_width(it)).fold(least, usize::max);
-    keys.fold(least, usize::max).min(MAX_KEY_WIDTH) + gap + table.members.len() * (value + gap)
+    let value = values
+        .map(|it| display_width(it))
+        .fold(min_width, usize::max);
+    keys.fold(min_width, usize::max).min(MAX_KEY_WIDTH) + gap + table.members.len() * (value + gap)
 }

@@ -96,10 +96,10 @@ fn is_visible(symbol: LegendSymbol, session: &Session, parts: &[UiPart]) -> bool
             world.messages_in_flight().next().is_some() && !world.has_kubernetes()
         }
         // The lesson text explains the symbols of the Kubernetes demo.
-        LegendSymbol::Pod | LegendSymbol::Unanswered => false,
+        LegendSymbol::Pod | LegendSymbol::StoppedPod => false,
         // These symbols have their own labels, or the lesson text explains them.
         LegendSymbol::Value
-        | LegendSymbol::Meter
+        | LegendSymbol::QuorumMeter
         | LegendSymbol::Heartbeat
         | LegendSymbol::LostMessage
         | LegendSymbol::Unsynced

@@ -14,7 +14,7 @@ use quorum_lessons::{
 };
 use quorum_script::Failure;
 use quorum_timeline::Saved;
-use quorum_view::Wording;
+use quorum_view::ToLocalizedString;
 use quorum_words::{language, tr};
 use std::collections::BTreeSet;
 
@@ -24,7 +24,7 @@ pub struct LessonStart {
     /// The zero-based step that the URL names.
     pub step: Option<usize>,
     /// The place at which this iframe was before its host page reloaded.
-    pub last_place: Option<LessonOrigin>,
+    pub last_lesson_step: Option<LessonOrigin>,
     /// The stored run of any lesson, decoded at its last playhead.
     pub run: Option<(Saved, StoredRun)>,
 }
@@ -69,8 +69,8 @@ impl State {
         text: Result<String, String>,
         player: &mut Player,
     ) {
-        let is_wanted = |name: &mut String| source_urls(name).iter().any(|url| url == from);
-        let Some(name) = self.loading_name.take_if(is_wanted) else {
+        let is_requested = |name: &mut String| source_urls(name).iter().any(|url| url == from);
+        let Some(name) = self.loading_name.take_if(is_requested) else {
             return;
         };
         let [_, fallback] = source_urls(&name);
@@ -80,9 +80,11 @@ impl State {
                 self.loading_name = Some(name);
                 player.emit(Effect::fetch(fallback, Message::Loaded));
             }
-            Err(why) => {
-                (self.error, self.start) =
-                    (Some(tr!("lesson.missing", address = from, why = why)), None)
+            Err(error) => {
+                (self.error, self.start) = (
+                    Some(tr!("lesson.missing", address = from, why = error)),
+                    None,
+                )
             }
         }
     }
@@ -147,7 +149,7 @@ impl State {
                 || name == DRAFT_NAME && self.file_lesson_name.as_ref() == Some(&it.name)
         });
         let last_step = start
-            .last_place
+            .last_lesson_step
             .filter(|it| it.lesson == name)
             .map(|it| it.step);
         let requested = start
@@ -205,7 +207,7 @@ impl State {
             url_id: locator,
             key_terms: view::introduced_terms(guide.lesson()),
             markdown: text,
-            furthest_seen_position: guide.played_step().from,
+            furthest_seen_position: guide.played_step().start,
             run_generation: guide.session_generation(),
             guide,
             leader_changes: leader_intervals,

@@ -68,7 +68,7 @@ use quorum_lesson_view::{
 use quorum_lessons::{ForwardLabel, Guide, Homework, StepPhase, UiPart};
 use quorum_timeline::{Position, RecordedAction};
 use quorum_words::glossary::Term;
-use rewind::LeftRun;
+use rewind::AbandonedRun;
 use saved_work::Arrival;
 use std::collections::{BTreeMap, BTreeSet};
 use submission::SubmissionForm;
@@ -205,7 +205,7 @@ pub struct State {
     draft_translations: BTreeMap<String, String>,
     submission_form: SubmissionForm,
     pacer: Pacer,
-    left_run: Option<LeftRun>,
+    abandoned_run: Option<AbandonedRun>,
     step_view_model: Option<LessonPage>,
     /// The student's progress in the current puzzle, or `None` if the step is not a puzzle.
     puzzle: Option<PuzzleStatus>,
@@ -242,7 +242,7 @@ impl Tool for State {
             // A draft with errors can't be previewed, so the editor stays open and lists them.
             Message::ToggleEditor => self.is_editing = !self.is_editing || self.error.is_some(),
             Message::Submission(message) => self.handle_form_message(message, player),
-            Message::ShowMyRun => self.show_left_run(player),
+            Message::ShowMyRun => self.show_abandoned_run(player),
             Message::RestoreGradedAnswers(answers) => self.restore_graded_answers(&answers),
             Message::Hint => self.give_hint(player),
             _ => self.handle_navigation(&message, player),
@@ -269,7 +269,7 @@ impl Tool for State {
             phase if phase.is_playing() && !page.is_exploring => session.position(),
             StepPhase::Stopped | StepPhase::Done { by_student: false } => played.stop,
             StepPhase::Finished => played.end,
-            _ => played.from,
+            _ => played.start,
         };
         open.furthest_seen_position = open.furthest_seen_position.max(position);
         let position = (guide.step_index(), position);
@@ -510,7 +510,7 @@ impl State {
         let Some(open) = &mut self.open_lesson else {
             return;
         };
-        (self.error, self.left_run) = (None, None);
+        (self.error, self.abandoned_run) = (None, None);
         let (guide, session) = (&mut open.guide, &mut player.session);
         // *Start again* asks for the student's moves to be undone.
         let own_run =
@@ -544,13 +544,13 @@ impl State {
             }
             Message::Answer(choice) => guide.choose_answer(*choice, session),
             Message::ShowSolution => self.pacer.start_solution(),
-            Message::RestartPuzzle => guide.start_again(session),
+            Message::RestartPuzzle => guide.restart_task(session),
             _ => guide.return_to_lesson(session),
         }
         self.enter_phase_and_focus(player);
         if let Some(run) = own_run {
             let is_same_session = self.guide().map(Guide::session_generation) == Some(generation);
-            self.leave_run(run, is_same_session, player);
+            self.abandon_run(run, is_same_session, player);
         }
     }
 

@@ -175,19 +175,21 @@ pub fn scroll_lesson_text(focused: &str) {
     };
     let rect = |selector| query_selector(selector).map(|found| found.get_bounding_client_rect());
     let (top, bottom) = (text.get_bounding_client_rect().top(), text.client_height());
-    let replied = rect(".lesson-question").zip(rect(".choice-reply"));
+    let question_and_feedback = rect(".lesson-question").zip(rect(".choice-reply"));
     let from = f64::from(text.scroll_top()) - top;
     let scroll_for = |edge: f64| edge + from - f64::from(bottom);
     let chosen = rect(".choice.chosen").map_or(0.0, |it| scroll_for(it.bottom()));
-    let down = replied.map_or(chosen, |(question, reply)| {
+    let down = question_and_feedback.map_or(chosen, |(question, feedback_rect)| {
         // The outcome of a decision or the right answer may be below the feedback, and must not push it out of view.
         let outcome = rect(".consequence")
             .or_else(|| rect(".choice[data-right=true]"))
-            .map(|rect| scroll_for(rect.bottom() + QUESTION_MARGIN_PX).min(reply.top() + from));
-        let least = scroll_for(reply.bottom()).max(outcome.unwrap_or(0.0));
+            .map(|rect| {
+                scroll_for(rect.bottom() + QUESTION_MARGIN_PX).min(feedback_rect.top() + from)
+            });
+        let min_scroll = scroll_for(feedback_rect.bottom()).max(outcome.unwrap_or(0.0));
         // If the feedback is taller than the text area, show its start.
-        let least = least.min(reply.top() + from);
-        least.max(question.top() + from - QUESTION_MARGIN_PX)
+        let min_scroll = min_scroll.min(feedback_rect.top() + from);
+        min_scroll.max(question.top() + from - QUESTION_MARGIN_PX)
     });
     text.set_scroll_top(down.ceil() as i32);
     feedback::scroll_into_view();

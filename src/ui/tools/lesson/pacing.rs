@@ -88,12 +88,13 @@ impl Pacer {
         let seen = std::mem::replace(&mut self.last_action_count, actions.len());
         let was_paused = std::mem::replace(&mut self.was_paused, is_paused);
         let script = &guide.played_step().actions;
-        let cuts = |it: &Action| matches!(it, Action::Partition { .. } | Action::CutLinks { .. });
+        let is_partition_action =
+            |it: &Action| matches!(it, Action::Partition { .. } | Action::CutLinks { .. });
         let heals = |it: &Action| matches!(it, Action::Heal | Action::MendLinks { .. });
         let needs = |action: &Action| {
             let is_same_kind = |needed| {
                 discriminant(needed) == discriminant(action)
-                    || cuts(needed) && cuts(action)
+                    || is_partition_action(needed) && is_partition_action(action)
                     || heals(needed) && heals(action)
             };
             // Scripts don't edit manifests. They stop and start etcd, as the kubelet does after an edit.
@@ -101,10 +102,10 @@ impl Pacer {
                 || matches!(action, Action::SetKubelet { .. })
                 || script.iter().any(|item| is_same_kind(&item.action))
         };
-        let strays = actions.iter().skip(seen).any(|item| !needs(&item.action));
+        let has_unneeded_action = actions.iter().skip(seen).any(|item| !needs(&item.action));
         let is_pause = |action: &Action| matches!(action, Action::Pause { .. });
         let pauses = script.iter().any(|item| is_pause(&item.action));
-        strays || is_paused && !was_paused && pauses
+        has_unneeded_action || is_paused && !was_paused && pauses
     }
 
     /// Starts demonstrating the task's solution (*Show me*), by highlighting the first UI control that it uses.
@@ -170,7 +171,7 @@ impl Pacer {
         actions.retain(|action| !is_client_action(action));
         player.playback.hold = if !actions.is_empty() {
             PlaybackHold::Timed(ACTION_PAUSE_WALL_US)
-        } else if played.moments.iter().any(|moment| is_new(moment.step)) {
+        } else if played.key_moments.iter().any(|moment| is_new(moment.step)) {
             PlaybackHold::Timed(OUTCOME_PAUSE_WALL_US)
         } else {
             return was_shown;
@@ -236,7 +237,7 @@ fn gives_automatic_hints(guide: &Guide, session: &Session) -> bool {
 /// There is no slow motion while the simulation plays on to the next step.
 fn speed_before_key_moment(guide: &Guide, session: &Session, left_us: u64) -> usize {
     let played = guide.played_step();
-    let mut moments = played.moments.iter().filter(|at| **at <= played.stop);
+    let mut moments = played.key_moments.iter().filter(|at| **at <= played.stop);
     let soon_after = session.now().after(left_us + SLOW_MOTION_LEAD_US);
     let is_decisive = match guide.phase() {
         StepPhase::Continuing => false,
@@ -244,7 +245,7 @@ fn speed_before_key_moment(guide: &Guide, session: &Session, left_us: u64) -> us
         _ if guide.step().is_interactive() => moments.all(|moment| moment.time <= soon_after),
         _ => moments.count() == 1,
     };
-    let is_long = played.stop.time.since(played.from.time) > LONG_PLAYBACK_US;
+    let is_long = played.stop.time.since(played.start.time) > LONG_PLAYBACK_US;
     match (is_decisive, left_us < SLOW_MOTION_LEAD_US) {
         (true, true) => SLOW_MOTION_SPEED + usize::from(is_long),
         (true, false) | (false, true) => DEFAULT_SPEED,

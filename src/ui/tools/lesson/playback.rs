@@ -57,7 +57,7 @@ impl State {
         self.pacer.enter_phase(guide, player);
         let is_same_session = guide.session_generation() == generation;
         if let Some(run) = own_run {
-            self.leave_run(run, is_same_session, player);
+            self.abandon_run(run, is_same_session, player);
         }
     }
 
@@ -88,7 +88,7 @@ impl State {
         match event {
             GuideEvent::AutoPaused => player.playback.is_playing = false,
             GuideEvent::Unfrozen => player.playback.hold = PlaybackHold::None,
-            GuideEvent::Reached | GuideEvent::Done => {
+            GuideEvent::GoalReached | GuideEvent::TaskCompleted => {
                 self.pacer.reset_hint_timer();
                 self.shows_wait_hint = false;
                 if let Some(open) = &mut self.open_lesson {
@@ -102,7 +102,9 @@ impl State {
                 };
                 self.announcement = tr!("lesson.reached").to_owned();
             }
-            GuideEvent::Stopped | GuideEvent::Opened => self.enter_phase_and_focus(player),
+            GuideEvent::PlaybackStopped | GuideEvent::StepOpened => {
+                self.enter_phase_and_focus(player)
+            }
         }
     }
 
@@ -146,7 +148,7 @@ impl State {
         let guide = &open.guide;
         player.lesson_step_start = Some(match guide.phase() {
             StepPhase::Finished => guide.played_step().end.time,
-            _ => guide.played_step().from.time,
+            _ => guide.played_step().start.time,
         });
         player.status_filter = None;
         if let Some(&vocabulary) = open.vocabulary.get(guide.step_index()) {
@@ -185,9 +187,9 @@ impl State {
             player.reset_endpoint();
         }
         self.pacer.update_speed(guide, player);
-        let is_right = self.is_answer_correct();
+        let is_correct = self.is_answer_correct();
         if let Some(open) = &mut self.open_lesson {
-            open.save_step(is_right, player);
+            open.save_step(is_correct, player);
         }
         self.update_announcement(player);
     }

@@ -57,7 +57,7 @@ pub fn printed_steps(state: &State) -> Option<Vec<PrintedStep>> {
             has_question: guide.step().question.is_some(),
             ui_parts: guide.step().ui_parts().collect(),
             deciding_member_and_message: decision
-                .map(|decision| (decision.member, decision.arrival.clone())),
+                .map(|decision| (decision.member, decision.triggering_delivery.clone())),
         }
     });
     Some(steps.collect())

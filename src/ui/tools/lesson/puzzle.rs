@@ -46,8 +46,8 @@ impl State {
         let guide = self.open_lesson.as_ref().map(|open| &open.guide);
         let puzzle = guide.and_then(|guide| PuzzleStatus::from_guide(guide, session));
         let near_miss = |puzzle: &Option<PuzzleStatus>| puzzle.as_ref()?.near_miss_feedback.clone();
-        if let Some(why) = near_miss(&puzzle).filter(|_| near_miss(&self.puzzle).is_none()) {
-            self.announcement = spans_to_text(&why);
+        if let Some(feedback) = near_miss(&puzzle).filter(|_| near_miss(&self.puzzle).is_none()) {
+            self.announcement = spans_to_text(&feedback);
         }
         let moves = |puzzle: &Option<PuzzleStatus>| Some(puzzle.as_ref()?.moves_and_par);
         self.shows_wait_hint &= moves(&puzzle) == moves(&self.puzzle);
@@ -71,13 +71,15 @@ impl State {
 
 pub fn view_puzzle_controls(page: &LessonPage, puzzle: &PuzzleStatus) -> Html {
     let is_solving = page.phase == StepPhase::Solving;
-    let (made, fewest) = puzzle.moves_and_par;
+    let (move_count, par) = puzzle.moves_and_par;
     let count = match page.phase {
-        StepPhase::Done { by_student: true } if made <= fewest => {
-            tr!("puzzle.fewest", moves = made)
+        StepPhase::Done { by_student: true } if move_count <= par => {
+            tr!("puzzle.fewest", moves = move_count)
         }
-        StepPhase::Done { by_student: true } => tr!("puzzle.more", moves = made, fewest = fewest),
-        StepPhase::Solving => tr!("puzzle.moves", moves = made),
+        StepPhase::Done { by_student: true } => {
+            tr!("puzzle.more", moves = move_count, fewest = par)
+        }
+        StepPhase::Solving => tr!("puzzle.moves", moves = move_count),
         _ => String::new(),
     };
     let help = if puzzle.has_hint {
@@ -121,7 +123,7 @@ pub fn view_puzzle_feedback(
             <div class="lesson-hint" data-testid="hint">
                 if let Some(hint) = hint { {view_text(hint, &open.url_id)} }
                 {for notes.map(|note| html! { <p>{note}</p> })}
-                if let Some(why) = &puzzle.near_miss_feedback { <p data-testid="almost">{view_spans(why, &Passage::default(), &open.url_id)}</p> }
+                if let Some(feedback) = &puzzle.near_miss_feedback { <p data-testid="almost">{view_spans(feedback, &Passage::default(), &open.url_id)}</p> }
             </div>
         </Feedback>
     }

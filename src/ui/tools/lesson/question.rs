@@ -25,7 +25,7 @@ pub(super) fn view_question(page: &LessonPage, open: &OpenLesson, is_graded: boo
 
 fn view_choice(page: &LessonPage, open: &OpenLesson, index: usize, choice: &[StyledSpan]) -> Html {
     let text: Html = choice.iter().map(view_unlinked_span).collect();
-    let Some(answer) = page.answer else {
+    let Some(answer) = page.chosen_answer else {
         return html! {
             <button type="button" class="choice" data-press={format!("answer:{index}")} onclick={on_click(Message::Answer(index))}>
                 <i class="choice-mark" /><span>{text}</span>
@@ -33,17 +33,17 @@ fn view_choice(page: &LessonPage, open: &OpenLesson, index: usize, choice: &[Sty
         };
     };
     // No choice is marked until the simulation has played and the feedback is shown.
-    let (is_chosen, is_right) = (answer == index, page.correct_answer == Some(index));
-    let is_wrong = is_chosen && page.correct_answer.is_some() && !is_right;
+    let (is_chosen, is_correct) = (answer == index, page.correct_answer == Some(index));
+    let is_wrong = is_chosen && page.correct_answer.is_some() && !is_correct;
     let is_decision = open.guide.decision().is_some();
     // After a wrong decision, the simulation shows the consequences instead of marking the correct choice.
-    if is_decision && !is_chosen && (open.guide.broken_rule().is_some() || !is_right) {
+    if is_decision && !is_chosen && (open.guide.broken_rule().is_some() || !is_correct) {
         return Html::default();
     }
     let label = if is_wrong {
         Some(tr!("lesson.wrong"))
     } else if !is_chosen {
-        is_right.then(|| tr!("lesson.right"))
+        is_correct.then(|| tr!("lesson.right"))
     } else if is_decision {
         Some(tr!("lesson.decided"))
     } else {
@@ -55,11 +55,11 @@ fn view_choice(page: &LessonPage, open: &OpenLesson, index: usize, choice: &[Sty
         is_wrong.then_some("wrong")
     );
     html! {
-        <div {class} data-right={is_right.to_string()}>
-            <i class="choice-mark" aria-hidden="true">if is_right { {"✓"} } else if is_wrong { {"✕"} }</i>
+        <div {class} data-right={is_correct.to_string()}>
+            <i class="choice-mark" aria-hidden="true">if is_correct { {"✓"} } else if is_wrong { {"✕"} }</i>
             <span>if let Some(label) = label { <span class="guess">{label}</span> }{text}</span>
-            if let Some((reply, _)) = page.feedback.as_ref().filter(|_| is_chosen) {
-                <div class="choice-reply" data-testid="reply">{view_text(reply, &open.url_id)}</div>
+            if let Some((feedback, _)) = page.feedback.as_ref().filter(|_| is_chosen) {
+                <div class="choice-reply" data-testid="reply">{view_text(feedback, &open.url_id)}</div>
             }
         </div>
     }

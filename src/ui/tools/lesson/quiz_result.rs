@@ -10,7 +10,7 @@ use yew::prelude::*;
 
 /// Returns the score as a sentence, or `None` if the lesson has no quiz question.
 pub(super) fn score_text(open: &OpenLesson) -> Option<String> {
-    let (right, all) = (open.score.right_count(), open.score.question_count());
+    let (right, all) = (open.score.correct_count(), open.score.question_count());
     (all > 0).then(|| tr!("lesson.score", n = right, all = all))
 }
 
@@ -38,7 +38,7 @@ pub(super) fn view_quiz_result(open: &OpenLesson, state: &State) -> Html {
 
 fn view_missed_question(missed: &MissedQuestion, open: &OpenLesson, state: &State) -> Html {
     let verdict = match missed.state {
-        AnswerState::Wrong => tr!("lesson.missed-wrong"),
+        AnswerState::Incorrect => tr!("lesson.missed-wrong"),
         AnswerState::Corrected => tr!("lesson.missed-corrected"),
         _ => tr!("lesson.missed-skipped"),
     };

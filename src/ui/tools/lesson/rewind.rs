@@ -14,7 +14,7 @@ const FRAME_WALL_US: u64 = 40_000;
 const READING_WALL_US: u64 = 3_000_000;
 
 /// A student's run that the lesson has just left for one that looks different.
-pub(super) struct LeftRun {
+pub(super) struct AbandonedRun {
     /// The run, or `None` if the lesson has started another session.
     run: Option<StudentRun>,
     animation: Option<Animation>,
@@ -31,7 +31,7 @@ struct Animation {
 
 impl State {
     /// Starts the animation and the notice if the picture no longer shows `run`. Call it after entering the new phase.
-    pub(super) fn leave_run(
+    pub(super) fn abandon_run(
         &mut self,
         run: StudentRun,
         is_same_session: bool,
@@ -51,7 +51,7 @@ impl State {
             is_playing: std::mem::replace(&mut playback.is_playing, true),
             hold: std::mem::replace(&mut playback.hold, PlaybackHold::Timed(FRAME_WALL_US)),
         });
-        let left = LeftRun {
+        let left = AbandonedRun {
             run: is_same_session.then_some(run),
             animation,
             edits: player.session.edits(),
@@ -59,25 +59,29 @@ impl State {
         let (title, detail) = left.notice();
         self.announcement
             .insert_str(0, &format!("{title} {detail} "));
-        self.left_run = Some(left);
+        self.abandoned_run = Some(left);
     }
 
     /// Returns whether the playhead belongs to the animation. Nothing may act on the session until it has finished.
     pub fn is_rewinding(&self) -> bool {
-        self.left_run
+        self.abandoned_run
             .as_ref()
             .is_some_and(|it| it.animation.is_some())
     }
 
-    pub fn has_left_run(&self) -> bool {
-        self.left_run.is_some()
+    pub fn has_abandoned_run(&self) -> bool {
+        self.abandoned_run.is_some()
     }
 
     /// Advances the animation by `wall_us`, or removes the notice once a script plays. Returns whether it did either.
     pub(super) fn tick_rewind(&mut self, wall_us: u64, player: &mut Player) -> bool {
-        let Some(animation) = self.left_run.as_mut().and_then(|it| it.animation.as_mut()) else {
+        let Some(animation) = self
+            .abandoned_run
+            .as_mut()
+            .and_then(|it| it.animation.as_mut())
+        else {
             let plays = self.phase().is_some_and(|it| it.is_playing()) && player.rate() > 0.0;
-            return self.left_run.take_if(|_| plays).is_some();
+            return self.abandoned_run.take_if(|_| plays).is_some();
         };
         if animation.rewind.advance(wall_us, &mut player.session) {
             player.playback.hold = PlaybackHold::Timed(FRAME_WALL_US);
@@ -89,7 +93,7 @@ impl State {
 
     /// Skips to the end of the animation, if one is running.
     pub fn finish_rewind(&mut self, player: &mut Player) {
-        if let Some(left) = &mut self.left_run
+        if let Some(left) = &mut self.abandoned_run
             && let Some(animation) = left.animation.take()
         {
             animation.rewind.finish(&mut player.session);
@@ -102,14 +106,15 @@ impl State {
 
     /// Removes the notice if the student has acted on the cluster, or steps through the run and needs the status line.
     pub(super) fn dismiss_outdated_notice(&mut self, player: &Player) {
-        let has_acted = |it: &LeftRun| it.edits != player.session.edits() || player.is_stepping();
-        self.left_run
+        let has_acted =
+            |it: &AbandonedRun| it.edits != player.session.edits() || player.is_stepping();
+        self.abandoned_run
             .take_if(|it| it.animation.is_none() && has_acted(it));
     }
 
-    pub(super) fn show_left_run(&mut self, player: &mut Player) {
-        if let Some(run) = self.left_run.take().and_then(|it| it.run) {
-            run.show(&mut player.session);
+    pub(super) fn show_abandoned_run(&mut self, player: &mut Player) {
+        if let Some(run) = self.abandoned_run.take().and_then(|it| it.run) {
+            run.restore_playhead(&mut player.session);
             // The button disappears when it is pressed.
             player.emit(Effect::Focus(".exploring .btn, #lesson-next"));
             player.playback.is_playing = false;
@@ -117,7 +122,7 @@ impl State {
     }
 }
 
-impl LeftRun {
+impl AbandonedRun {
     fn notice(&self) -> (&'static str, &'static str) {
         match self.run {
             Some(_) => (tr!("lesson.rewound"), tr!("lesson.rewound-kept")),
@@ -128,7 +133,7 @@ impl LeftRun {
 
 /// Renders the notice that replaces the status line after the lesson has left the student's run.
 pub fn view_rewind_notice(state: &State) -> Option<Html> {
-    let left = state.left_run.as_ref()?;
+    let left = state.abandoned_run.as_ref()?;
     let (title, detail) = left.notice();
     Some(html! {
         <div class="rewind-notice" data-testid="rewind-notice">
@@ -140,7 +145,11 @@ pub fn view_rewind_notice(state: &State) -> Option<Html> {
 
 /// Renders the label that lies on the picture while the playhead moves.
 pub fn view_rewind_label(state: &State) -> Html {
-    let Some(animation) = state.left_run.as_ref().and_then(|it| it.animation.as_ref()) else {
+    let Some(animation) = state
+        .abandoned_run
+        .as_ref()
+        .and_then(|it| it.animation.as_ref())
+    else {
         return Html::default();
     };
     let (label, icon) = if animation.rewind.is_going_back() {

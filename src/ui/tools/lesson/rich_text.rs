@@ -70,15 +70,15 @@ pub fn view_spans(line: &[StyledSpan], rich: &Passage, from: &str) -> Html {
         // A punctuation mark after a link or code stays on the same line.
         let next = line.get(index + 1);
         let next = next.filter(|next| next.link.is_none() && !next.code);
-        let mark = next.and_then(|next| next.text.chars().next());
-        let mark = mark.filter(|mark| PUNCTUATION.contains(mark));
-        taken = mark.map_or(0, char::len_utf8);
+        let punctuation = next.and_then(|next| next.text.chars().next());
+        let punctuation = punctuation.filter(|punctuation| PUNCTUATION.contains(punctuation));
+        taken = punctuation.map_or(0, char::len_utf8);
         let linked = match &span.link {
             Some(link) => view_link(view_unlinked_span(span), link, rich, from),
             None => view_unlinked_span(span),
         };
-        match mark {
-            Some(mark) => html! { <span class="together">{linked}{mark}</span> },
+        match punctuation {
+            Some(punctuation) => html! { <span class="together">{linked}{punctuation}</span> },
             None => linked,
         }
     });
@@ -187,17 +187,17 @@ pub fn plain_text(text: &Text) -> String {
 
 /// Returns the text that screen readers announce when the lesson enters a new step or phase.
 pub fn announcement(page: &LessonPage) -> String {
-    let reply = page.feedback.as_ref().map(|(rich, is_right)| {
+    let feedback = page.feedback.as_ref().map(|(rich, is_correct)| {
         let text = plain_text(&rich.text);
-        if *is_right {
+        if *is_correct {
             text
         } else {
             format!("{}. {text}", tr!("lesson.wrong"))
         }
     });
     match page.phase {
-        StepPhase::Finished => page.end.0.replace('`', ""),
-        StepPhase::Stopped => reply.unwrap_or_default(),
+        StepPhase::Finished => page.conclusion.0.replace('`', ""),
+        StepPhase::Stopped => feedback.unwrap_or_default(),
         StepPhase::Reading | StepPhase::Asking | StepPhase::Solving => {
             let mut heading = page.heading.clone();
             if heading.ends_with(|last| !".?!".contains(last)) {

@@ -102,7 +102,7 @@ impl OpenLesson {
     }
 
     /// Saves the open step and the chosen answer. Call it after every change of step or phase.
-    pub(super) fn save_step(&mut self, is_right: Option<bool>, player: &Player) {
+    pub(super) fn save_step(&mut self, is_correct: Option<bool>, player: &Player) {
         let (step, is_finished) = (
             self.guide.step_index(),
             self.guide.phase() == StepPhase::Finished,
@@ -127,8 +127,8 @@ impl OpenLesson {
         } else {
             &mut attempt
         };
-        if let Some(is_right) = is_right {
-            score.record(step, is_right);
+        if let Some(is_correct) = is_correct {
+            score.record(step, is_correct);
         }
         if is_finished && !is_lookup {
             score.finish();

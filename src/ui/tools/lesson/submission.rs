@@ -12,7 +12,7 @@ use crate::ui::router::{Location, RouteId};
 use quorum_homework_view::Column;
 use quorum_lesson_view::LessonWork;
 use quorum_lessons::{MAX_EXPLANATION_CHARS, StepPhase, Text};
-use quorum_view::Wording;
+use quorum_view::ToLocalizedString;
 use quorum_words::{key, tr};
 use yew::prelude::*;
 
@@ -163,10 +163,14 @@ pub fn view_step_explanation(open: &OpenLesson) -> Html {
 }
 
 /// Renders the field for a written explanation. `asked` is a step's index and question, or `None` for the whole lesson.
-fn view_explanation_field(id: &str, asked: Option<(usize, &Text)>, open: &OpenLesson) -> Html {
-    let step = asked.map(|(step, _)| step);
+fn view_explanation_field(
+    id: &str,
+    step_prompt: Option<(usize, &Text)>,
+    open: &OpenLesson,
+) -> Html {
+    let step = step_prompt.map(|(step, _)| step);
     let id = format!("{id}-{}", step.map_or(0, |step| step + 1));
-    let question = match asked {
+    let question = match step_prompt {
         Some((_, text)) => view_unhighlighted(text.clone(), &open.url_id),
         None => html! { <p>{tr!("proofs.explain")}</p> },
     };
@@ -178,7 +182,7 @@ fn view_explanation_field(id: &str, asked: Option<(usize, &Text)>, open: &OpenLe
         <div class="explain">
             <div id={id.clone()}>{question}</div>
             <textarea rows="3" aria-labelledby={id} maxlength={MAX_EXPLANATION_CHARS.to_string()}
-                placeholder={asked.map(|_| tr!("proofs.own-words"))} {value} {oninput} />
+                placeholder={step_prompt.map(|_| tr!("proofs.own-words"))} {value} {oninput} />
         </div>
     }
 }
@@ -235,7 +239,7 @@ fn requires_explanation(open: &OpenLesson) -> bool {
 fn view_form(open: &OpenLesson, form: &SubmissionForm) -> Html {
     let link = match &form.link {
         None => Html::default(),
-        Some(Err(why)) => html! { <p class="error" role="alert">{why.clone()}</p> },
+        Some(Err(error)) => html! { <p class="error" role="alert">{error.clone()}</p> },
         Some(Ok(link)) => html! {
             <AutoCopyField id="proof-link" aria_label={tr!("proofs.link")} text={base_url() + link}
                 succeeded={form.copy_succeeded} on_result={dispatcher().reform(|copied| Message::Submission(FormMessage::Copied(copied)))} />

@@ -54,8 +54,8 @@ fn view_step(page: &LessonPage, open: &OpenLesson, state: &State, tools: Html) -
     let decision = open.guide.decision();
     // Before a decision, hide the script, which reveals what the member can't know. Afterwards, hide the step's text to
     // make space for the feedback.
-    let is_deciding = decision.is_some() && page.answer.is_none();
-    let has_decided = decision.is_some() && page.answer.is_some();
+    let is_deciding = decision.is_some() && page.chosen_answer.is_none();
+    let has_decided = decision.is_some() && page.chosen_answer.is_some();
     let full = EmbedContent::Lesson(open.url_id.clone(), number).url("", &[]);
     let text = html! {
         // A tooltip doesn't scroll with its term. Touch scrolling starts with `pointercancel`.
@@ -126,14 +126,14 @@ pub fn view_task_instruction(state: &State) -> Html {
 }
 
 /// Renders the text that follows the lesson step's script, or `otherwise` if the step has none.
-fn view_epilogue(open: &OpenLesson, otherwise: &'static str) -> Html {
+fn view_epilogue(open: &OpenLesson, fallback: &'static str) -> Html {
     let epilogue = &open.guide.step().epilogue;
     if !epilogue.blocks.is_empty() {
         view_unhighlighted(epilogue.clone(), &open.url_id)
-    } else if otherwise.is_empty() {
+    } else if fallback.is_empty() {
         Html::default()
     } else {
-        html! { <p>{otherwise}</p> }
+        html! { <p>{fallback}</p> }
     }
 }
 
@@ -154,15 +154,15 @@ fn view_goals(page: &LessonPage, open: &OpenLesson) -> Html {
     if goals.is_empty() {
         return Html::default();
     }
-    let nothing = Passage::default();
+    let empty_passage = Passage::default();
     let goals = goals.iter().enumerate().map(|(index, goal)| {
         let is_reached = index < *reached;
-        let sign = if is_reached { "✓" } else { "" };
+        let icon = if is_reached { "✓" } else { "" };
         html! {
             <li class="goal" data-reached={is_reached.to_string()}>
-                <i aria-hidden="true">{sign}</i>
+                <i aria-hidden="true">{icon}</i>
                 <span>
-                    if goal.is_empty() { {tr!("lesson.goal")} } else { <b>{tr!("lesson.goal-label")}</b>{" "}{view_spans(goal, &nothing, &open.url_id)} }
+                    if goal.is_empty() { {tr!("lesson.goal")} } else { <b>{tr!("lesson.goal-label")}</b>{" "}{view_spans(goal, &empty_passage, &open.url_id)} }
                     if is_reached { <span class="visually-hidden">{tr!("lesson.reached")}</span> }
                 </span>
             </li>
@@ -207,18 +207,18 @@ fn view_hints(page: &LessonPage, open: &OpenLesson, offers: bool) -> Html {
 }
 
 fn view_end_screen(page: &LessonPage, open: &OpenLesson, state: &State) -> Html {
-    let (learn, more) = &page.end;
+    let (objective, further_practice) = &page.conclusion;
     html! {
         <>
             <div class="lesson-at of-all"><span>{page.title.clone()}</span></div>
             <h1 id="lesson-words" tabindex="-1">{tr!("lesson.known")}</h1>
-            <p class="known">{view_with_code(learn)}</p>
+            <p class="known">{view_with_code(objective)}</p>
             {view_quiz_result(open, state)}
             {view_submission(open, state)}
-            if let Some(more) = more {
+            if let Some(further_practice) = further_practice {
                 <div class="lesson-hint">
                     <h2>{tr!("lesson.more")}</h2>
-                    <p>{view_with_code(more)}</p>
+                    <p>{view_with_code(further_practice)}</p>
                 </div>
             }
             {view_key_terms(&open.key_terms, static_pages_url().map(|site| site + &glossary_url()))}

@@ -19,14 +19,14 @@ pub fn view_timeline(state: &State) -> Html {
             return html! { <i class="led" style={style + term_style(term)}></i> };
         }
         let text = match bar.leaderless_us {
-            Some(lasted) => leaderless_text(lasted),
+            Some(leaderless_us) => leaderless_text(leaderless_us),
             None => tr!("time.vacant").to_owned(),
         };
         // If the label doesn't fit, the style sheet shows only the duration.
         let time = bar.leaderless_us.map(format_duration);
         html! { <i class="open" style={style}><span>{text}</span><span class="brief" aria-hidden="true">{time}</span></i> }
     });
-    let steps = timeline.steps.iter().enumerate().map(|(step, at)| {
+    let steps = timeline.step_offsets.iter().enumerate().map(|(step, at)| {
         let (number, title) = (step + 1, &open.guide.lesson().steps[step].title);
         let name = tr!("lesson.go-to", n = number, title = title);
         html! {
@@ -40,7 +40,7 @@ pub fn view_timeline(state: &State) -> Html {
             {for bars}
             // A run with a disabled Raft rule is a dead end.
             if open.guide.broken_rule().is_some() && open.guide.phase() == StepPhase::Stopped {
-                <i class="dead-end" style={format!("left:{}", format_percent(timeline.steps.get(current).copied().unwrap_or(0)))}></i>
+                <i class="dead-end" style={format!("left:{}", format_percent(timeline.step_offsets.get(current).copied().unwrap_or(0)))}></i>
             } else {
                 <i class="head" style={format!("left:{}", format_percent(timeline.playhead))}></i>
             }

@@ -46,7 +46,7 @@ struct LogMatrixProps {
     /// The log entries that the lesson or *Why?* highlights. See [`LogRowProps::highlighted_entries`].
     pub highlighted_entries: Vec<(Index, Option<Term>)>,
     pub has_load: bool,
-    pub frame: MatrixFrame,
+    pub placement: MatrixPlacement,
     /// The cells, by member and log index, whose entry was just overwritten by a conflicting entry from the leader.
     pub overwritten_cells: Vec<(NodeId, Index)>,
 }
@@ -73,27 +73,31 @@ struct LogMatrix {
 
 /// The surroundings of the log matrix.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-pub enum MatrixFrame {
+pub enum MatrixPlacement {
     /// The playground's column. In an embed, its heading has the switch between the views.
     Playground { switch: Option<ViewSwitch> },
     /// A panel of the workbench or an embed, which underlines the indexes of durable entries.
     Panel,
     /// A lesson's figure, which underlines them once the lesson has explained that.
-    Figure { marks_durable: bool },
+    Figure { underlines_certain: bool },
 }
 
 /// Renders the log matrix: the Raft logs of all members, one row each.
-pub fn view(player: &Player, surroundings: MatrixFrame) -> Html {
-    let has_load = player.frame().clients.iter().any(|it| it.load.is_some());
+pub fn view(player: &Player, placement: MatrixPlacement) -> Html {
+    let has_load = player
+        .frame()
+        .clients
+        .iter()
+        .any(|it| it.requests_per_second.is_some());
     let frame = if has_load {
         player.side_panel_frame()
     } else {
         player.frame()
     };
-    let certain = match surroundings {
-        MatrixFrame::Panel
-        | MatrixFrame::Figure {
-            marks_durable: true,
+    let certain = match placement {
+        MatrixPlacement::Panel
+        | MatrixPlacement::Figure {
+            underlines_certain: true,
         } => frame.certain_index,
         _ => Index(0),
     };
@@ -106,7 +110,7 @@ pub fn view(player: &Player, surroundings: MatrixFrame) -> Html {
     let overwritten: Vec<_> = overwritten.map(|cell| (cell.member, cell.index)).collect();
     html! {
         <LogMatrix index_range={frame.log_range} last_certain_index={certain} rows={frame.log_rows.clone()} members={frame.members.clone()} selected_member={player.selected_member()}
-            explained_index={player.explained_entry()} highlighted_entries={highlighted_entries(player)} frame={surroundings} {has_load} overwritten_cells={overwritten} />
+            explained_index={player.explained_entry()} highlighted_entries={highlighted_entries(player)} placement={placement} {has_load} overwritten_cells={overwritten} />
     }
 }
 
@@ -209,7 +213,7 @@ impl Component for LogMatrix {
     fn view(&self, ctx: &Context<Self>) -> Html {
         let props = ctx.props();
         let (dense, selected) = (props.rows.len() > 6, props.selected_member);
-        let class = if matches!(props.frame, MatrixFrame::Playground { .. }) {
+        let class = if matches!(props.placement, MatrixPlacement::Playground { .. }) {
             "value-log"
         } else {
             "logs"
@@ -224,7 +228,7 @@ impl Component for LogMatrix {
         html! {
             <section class={classes!(class, dense.then_some("dense"), (!columns.has_values).then_some("terms-only"))} id="sheet-log"
                 style={format!("--column:{}px;--name-length:{name_length};--rows:{}", columns.column_width, props.rows.len())} aria-label={tr!("log.title")}>
-                if let MatrixFrame::Playground { switch } = props.frame {
+                if let MatrixPlacement::Playground { switch } = props.placement {
                     {head}
                     if !columns.has_values { <span class="legend short">{tr!("value.log-terms")}</span> }
                     {switch.map(ViewSwitch::view)}
@@ -237,10 +241,10 @@ impl Component for LogMatrix {
                     onkeydown={move |event| cell_events::handle_key_down(&event, selected, &expand)}>
                     {LogMatrix::view_grid(props, &columns)}
                 </div>
-                if let MatrixFrame::Figure { marks_durable } = props.frame {
+                if let MatrixPlacement::Figure { underlines_certain } = props.placement {
                     <p class="log-legend">
                         {tr!("value.log-legend")}
-                        if marks_durable { {" · "}<span><b class="certain">{tr!("log.underlined")}</b>{": "}{tr!("log.certain")}</span> }
+                        if underlines_certain { {" · "}<span><b class="certain">{tr!("log.underlined")}</b>{": "}{tr!("log.certain")}</span> }
                     </p>
                 }
             </section>
@@ -281,8 +285,8 @@ impl LogMatrix {
                 } else {
                     MIN_VALUE_COLUMN_PX
                 },
-                match props.frame {
-                    MatrixFrame::Figure { .. } => WIDE_COLUMN_PX.max(self.width / 3),
+                match props.placement {
+                    MatrixPlacement::Figure { .. } => WIDE_COLUMN_PX.max(self.width / 3),
                     _ if has_long_labels => WIDE_COLUMN_PX,
                     // `start/welcome.css` has the same greatest width.
                     _ => (self.width / 5).max(MIN_VALUE_COLUMN_PX + 6),
@@ -349,7 +353,7 @@ fn abbreviate_labels(props: &LogMatrixProps, columns: &MatrixColumns) -> Abbrevi
         .iter()
         .filter(|it| columns.has_values && !it.is_collapsed);
     let offsets = shown.map(|it| (it.first - props.index_range.0.0) as usize);
-    let cells = offsets.flat_map(|at| props.rows.iter().map(move |row| &row.cells[at]));
+    let cells = offsets.flat_map(|offset| props.rows.iter().map(move |row| &row.cells[offset]));
     let term_digits = cells.clone().map(|it| it.term.0).fold(1, u64::max).ilog10() + 1;
     let width = f64::from(columns.column_width.saturating_sub(13 + 8 * term_digits));
     Abbreviations::of_entries(

@@ -12,7 +12,7 @@ mod tooltip;
 
 use crate::ui::player::{Chunk, Player, Tool};
 use crate::ui::scheduler::{Shared, memo};
-pub use matrix::{MatrixFrame, view};
+pub use matrix::{MatrixPlacement, view};
 use quorum_raft::{Index, Term};
 use quorum_view::inspector::why::entry_history;
 use tooltip::EntryTooltipProps;

@@ -1,7 +1,7 @@
 //! The captions of a run that the editor has opened: one sentence per term, and the outcome.
 
 use crate::ui::player::Player;
-use quorum_raft_logs::{Demonstration, LogHistory, Notation, WatchGoal};
+use quorum_raft_logs::{Demonstration, DemonstrationGoal, LogHistory, Notation};
 use quorum_sharing::image_export::animation::{Caption, CaptionedScript};
 use quorum_timeline::{BranchId, Position};
 use quorum_words::tr;
@@ -13,14 +13,14 @@ pub(super) struct Captions {
     notation: Notation,
     term_starts: Vec<Position>,
     given_at: Position,
-    goal: Option<WatchGoal>,
+    goal: Option<DemonstrationGoal>,
     end: Position,
 }
 
 impl Captions {
     pub fn new(
         run: &Demonstration,
-        goal: Option<WatchGoal>,
+        goal: Option<DemonstrationGoal>,
         notation: Notation,
         run_generation: u64,
     ) -> Captions {
@@ -30,7 +30,7 @@ impl Captions {
             history: run.history.clone(),
             notation,
             term_starts: run.term_starts.clone(),
-            given_at: run.given_at,
+            given_at: run.given_logs_position,
             goal,
             end: run.session.end(),
         }
@@ -65,7 +65,7 @@ impl Captions {
 
     fn text_at(&self, now: Position) -> String {
         match self.goal {
-            Some(goal) if now.step == self.end.step => self.notation.outcome(goal),
+            Some(goal) if now.step == self.end.step => self.notation.describe_outcome(goal),
             _ if now.step == self.given_at.step => tr!("given.ready").to_owned(),
             _ => {
                 let position = self
@@ -73,7 +73,7 @@ impl Captions {
                     .partition_point(|start| *start <= now)
                     .saturating_sub(1);
                 let line = self.notation.history_line(&self.history, position);
-                format!("{}: {}", line.heading, line.sentence)
+                format!("{}: {}", line.heading, line.description)
             }
         }
     }

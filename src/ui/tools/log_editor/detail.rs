@@ -2,7 +2,7 @@
 
 use super::{Answers, Message, Question, RunKind, State};
 use crate::ui::components::button;
-use quorum_raft_logs::{EntryFate, EntryId, Feasibility, LogInput, WatchGoal};
+use quorum_raft_logs::{DemonstrationGoal, EntryFate, EntryId, Feasibility, LogInput};
 use quorum_words::tr;
 use yew::prelude::*;
 
@@ -15,31 +15,34 @@ pub fn view(state: &State) -> Html {
         return Html::default();
     };
     let LogInput { logs, notation, .. } = &answers.input;
-    let watch = |label: &str, goal: WatchGoal| {
+    let watch = |label: &str, goal: DemonstrationGoal| {
         html! {
-            if let Feasibility::Possible(_) = answers.verdict.feasibility { {button("btn", label.to_owned(), Message::Run(RunKind::Future(goal)))} }
+            if let Feasibility::Possible(_) = answers.verdict.feasibility { {button("btn", label.to_owned(), Message::Run(RunKind::ToGoal(goal)))} }
         }
     };
     let watch_win = |member: usize| {
         let label = tr!("given.watch-win", member = notation.name(member));
         html! {
-            if logs.is_electable(member) && state.shows(Question::Election(member)) { {watch(&label, WatchGoal::Win(member))} }
+            if logs.is_electable(member) && state.shows(Question::Election(member)) { {watch(&label, DemonstrationGoal::Win(member))} }
         }
     };
-    let (sentence, actions) = match state.selected {
+    let (description, actions) = match state.selected {
         Some(Question::Entry(entry)) => (
-            notation.fate(logs, entry),
+            notation.describe_fate(logs, entry),
             html! {
                 if answers.fate(entry) == Some(EntryFate::Undecided) {
-                    {watch(tr!("given.watch-commit"), WatchGoal::Commit(entry))}
-                    {watch(tr!("given.watch-overwrite"), WatchGoal::Overwrite(entry))}
+                    {watch(tr!("given.watch-commit"), DemonstrationGoal::Commit(entry))}
+                    {watch(tr!("given.watch-overwrite"), DemonstrationGoal::Overwrite(entry))}
                 }
             },
         ),
-        Some(Question::Election(member)) => (notation.election(logs, member), watch_win(member)),
-        Some(Question::Vote { voter, candidate }) => {
-            (notation.vote(logs, voter, candidate), watch_win(candidate))
+        Some(Question::Election(member)) => {
+            (notation.describe_election(logs, member), watch_win(member))
         }
+        Some(Question::Vote { voter, candidate }) => (
+            notation.describe_vote(logs, voter, candidate),
+            watch_win(candidate),
+        ),
         _ if state.hides_answers => (tr!("given.select-hidden").to_owned(), Html::default()),
         _ => (tr!("given.select").to_owned(), Html::default()),
     };
@@ -50,7 +53,7 @@ pub fn view(state: &State) -> Html {
     html! {
         <div class="given-detail" data-selected={state.selected.is_some().to_string()}>
             <p>
-                <span role="status">{sentence}</span>{" "}
+                <span role="status">{description}</span>{" "}
                 {why.map(|member| button("why-more", tr!("given.why"), Message::Select(Question::Election(member))))}
             </p>
             <div class="given-actions">{actions}</div>

@@ -84,7 +84,7 @@ impl Figure<'_> {
                 <span class="visually-hidden">{tr!("given.cell", member = self.notation.name(member), index = self.notation.index(entry.index))}</span>
                 <b style={term_style(Term(entry.term.into()))}>{entry.term}</b>
                 {self.answers.fate(entry).filter(|_| self.state.shows(question)).map(view_fate)}
-                if is_offending { {view_mark("offending", "!", tr!("given.offending"))} }
+                if is_offending { {view_symbol("offending", "!", tr!("given.offending"))} }
             </>
         };
         let class = classes!(
@@ -108,7 +108,7 @@ impl Figure<'_> {
                 .then(|| self.logs.is_electable(candidate));
             let tally = result.map_or_else(
                 || tr!("given.show").to_owned(),
-                |_| text::tally(self.logs, candidate),
+                |_| text::describe_tally(self.logs, candidate),
             );
             html! {
                 <tr>
@@ -140,7 +140,7 @@ impl Figure<'_> {
         let (symbol, name) = match result {
             Some(is_granted) => (
                 if is_granted { "✓" } else { "✕" },
-                self.notation.vote(self.logs, voter, candidate),
+                self.notation.describe_vote(self.logs, voter, candidate),
             ),
             None => (
                 "?",
@@ -206,10 +206,10 @@ fn view_fate(fate: EntryFate) -> Html {
         EntryFate::Lost => "✕",
         _ => "?",
     };
-    view_mark(fate.id(), symbol, text::fate_name(fate))
+    view_symbol(fate.id(), symbol, text::fate_name(fate))
 }
 
 /// Renders a symbol with its name. A narrow cell shows only the symbol.
-fn view_mark(kind: &'static str, symbol: &'static str, name: &'static str) -> Html {
+fn view_symbol(kind: &'static str, symbol: &'static str, name: &'static str) -> Html {
     html! { <span class="given-mark" data-mark={kind}><i aria-hidden="true">{symbol}</i>{" "}<span>{name}</span></span> }
 }

@@ -16,7 +16,7 @@ use crate::ui::router::{Location, Parameter, RouteId};
 use caption::Captions;
 use quorum_cluster::{EtcdVersion, World};
 use quorum_raft_logs::{
-    EntryFate, EntryId, Feasibility, GivenLogs, LogInput, LogVerdict, WatchGoal,
+    DemonstrationGoal, EntryFate, EntryId, Feasibility, GivenLogs, LogInput, LogVerdict,
 };
 use quorum_sharing::image_export::animation::CaptionedScript;
 use quorum_timeline::Position;
@@ -50,7 +50,7 @@ pub enum Message {
     /// Replaces the text with an example. The user's own text stays in the list of examples.
     UseExample(String),
     Select(Question),
-    ToggleHiding,
+    ToggleHideAnswers,
     Run(RunKind),
 }
 
@@ -70,7 +70,7 @@ pub enum RunKind {
     /// Waits at the given logs.
     FromHere,
     /// Plays from the given logs to the goal.
-    Future(WatchGoal),
+    ToGoal(DemonstrationGoal),
 }
 
 struct Answers {
@@ -99,7 +99,10 @@ impl Answers {
 
     /// Returns whether a cell of the member's log is part of a defect.
     fn is_offending(&self, member: usize, cell: EntryId) -> bool {
-        self.verdict.defects.iter().any(|it| it.marks(member, cell))
+        self.verdict
+            .impossibilities
+            .iter()
+            .any(|it| it.involves_entry(member, cell))
     }
 
     /// Returns the width of the longest name, in columns.
@@ -122,7 +125,7 @@ impl Answers {
 pub struct State {
     text: String,
     /// The text that the user last typed or opened by URL.
-    own_text: Option<String>,
+    user_text: Option<String>,
     /// The logs of the run from which the editor was opened, if they are within the limits.
     cluster_text: Option<String>,
     answers: Option<Box<Answers>>,
@@ -155,12 +158,12 @@ impl Tool for State {
                 player.emit(Effect::ShowLogEditor);
             }
             Message::SetText(text) => {
-                self.own_text = Some(text.clone());
+                self.user_text = Some(text.clone());
                 self.set_text(text);
             }
             Message::UseExample(text) => self.set_text(text),
             Message::Select(question) => self.select(question, player),
-            Message::ToggleHiding => {
+            Message::ToggleHideAnswers => {
                 (self.hides_answers, self.selected, self.revealed) =
                     (!self.hides_answers, None, Vec::new())
             }
@@ -217,7 +220,7 @@ impl State {
     fn open_from_run(&mut self, player: &mut Player) {
         self.cluster_text = cluster_text(player.session.world());
         if !self.owns_run(player) {
-            let text = self.own_text.as_ref().or(self.cluster_text.as_ref());
+            let text = self.user_text.as_ref().or(self.cluster_text.as_ref());
             self.set_text(text.map_or(DEFAULT_TEXT, String::as_str).to_owned());
         }
         player.emit(Effect::ShowLogEditor);
@@ -239,7 +242,7 @@ impl State {
             .as_ref()
             .is_none_or(|it| it.input.to_text() != text)
         {
-            self.own_text = Some(text.clone());
+            self.user_text = Some(text.clone());
             self.set_text(text);
         }
     }
@@ -290,7 +293,7 @@ impl State {
         let Feasibility::Possible(history) = &verdict.feasibility else {
             return;
         };
-        let goal = if let RunKind::Future(goal) = kind {
+        let goal = if let RunKind::ToGoal(goal) = kind {
             Some(goal)
         } else {
             None
@@ -308,7 +311,7 @@ impl State {
         session.seek_position(if kind == RunKind::History {
             Position::START
         } else {
-            run.given_at
+            run.given_logs_position
         });
         let end = Some(session.end()).filter(|end| *end != session.position());
         player.status = Some(tr!("scenario.step-keys").to_owned());

@@ -52,7 +52,7 @@ fn view_examples(state: &State) -> Html {
         .extend(FIGURES.map(|(name, text)| (tr!("given.figure", name = name), text.to_owned())));
     let others = [
         (tr!("given.from-run"), &state.cluster_text),
-        (tr!("given.own-text"), &state.own_text),
+        (tr!("given.own-text"), &state.user_text),
     ];
     examples.extend(
         others
@@ -68,7 +68,7 @@ fn view_examples(state: &State) -> Html {
         .map(|(i, it)| (it.0.clone(), i == selected))
         .collect();
     // A browser ignores `selected` once the user has chosen an option, so typing replaces the list.
-    let key = state.own_text.clone().unwrap_or_default();
+    let key = state.user_text.clone().unwrap_or_default();
     html! { <div><div {key}>{dropdown(title, names, move |i| Message::UseExample(examples[i].1.clone()))}</div></div> }
 }
 
@@ -85,7 +85,7 @@ fn view_verdict(state: &State, answers: &Answers) -> Html {
     html! {
         <>
             <h3 data-mark={kind}><span aria-hidden="true">{symbol}</span>{verdict.heading(logs)}</h3>
-            {for notation.explain(logs, verdict).into_iter().map(|it| html! { <p>{it}</p> })}
+            {for notation.explain_verdict(logs, verdict).into_iter().map(|it| html! { <p>{it}</p> })}
         </>
     }
 }
@@ -93,7 +93,7 @@ fn view_verdict(state: &State, answers: &Answers) -> Html {
 fn view_history(history: &LogHistory, notation: &Notation) -> Html {
     let is_empty = history.terms().is_empty();
     let lines = notation.history_lines(history).into_iter().map(|line| html! {
-        <><dt style={term_style(Term(line.term.unwrap_or(0).into()))}>{line.heading}</dt><dd>{view_sentence(&line.sentence)}</dd></>
+        <><dt style={term_style(Term(line.term.unwrap_or(0).into()))}>{line.heading}</dt><dd>{view_with_unbroken_ranges(&line.description)}</dd></>
     });
     html! {
         <div class="given-history">
@@ -108,8 +108,8 @@ fn view_history(history: &LogHistory, notation: &Notation) -> Html {
 }
 
 /// Keeps each range of indexes, such as 4–7, on one line.
-fn view_sentence(sentence: &str) -> Html {
-    let words = sentence.split_inclusive(' ');
+fn view_with_unbroken_ranges(text: &str) -> Html {
+    let words = text.split_inclusive(' ');
     words
         .map(|word| {
             if word.contains('–') {
@@ -122,5 +122,5 @@ fn view_sentence(sentence: &str) -> Html {
 }
 
 pub fn view_hide_checkbox(state: &State, label: &'static str) -> Html {
-    html! { <label><input type="checkbox" checked={state.hides_answers} onclick={on_click(Message::ToggleHiding)} />{label}</label> }
+    html! { <label><input type="checkbox" checked={state.hides_answers} onclick={on_click(Message::ToggleHideAnswers)} />{label}</label> }
 }

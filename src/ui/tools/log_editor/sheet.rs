@@ -32,7 +32,7 @@ pub fn view(state: &State) -> Option<Html> {
         logs: &answers.input.logs,
         notation: &answers.input.notation,
         name_width: MIN_NAME_WIDTH.max((answers.name_width() + 1) as f64 * CHAR_WIDTH),
-        is_key: !state.hides_answers,
+        is_answer_key: !state.hides_answers,
     };
     let earlier_entries = sheet.notation.earlier_entries_note(sheet.logs);
     Some(html! {
@@ -42,7 +42,7 @@ pub fn view(state: &State) -> Option<Html> {
                 {earlier_entries.map(|note| view_paragraph("sheet-note", &note))}
             </section>
             <section>{view_paragraph("sheet-question", tr!("sheet.possible"))}{sheet.view_verdict()}</section>
-            if sheet.is_key && answers.is_impossible() {
+            if sheet.is_answer_key && answers.is_impossible() {
                 {view_paragraph("sheet-note", tr!("sheet.no-other-answers"))}
             } else {
                 <section>{view_paragraph("sheet-question", tr!("sheet.fates"))}{sheet.view_fates()}</section>
@@ -57,7 +57,7 @@ struct Sheet<'a> {
     logs: &'a GivenLogs,
     notation: &'a Notation,
     name_width: f64,
-    is_key: bool,
+    is_answer_key: bool,
 }
 
 impl Sheet<'_> {
@@ -78,7 +78,7 @@ impl Sheet<'_> {
         let rows = self.logs.members().map(|member| {
             let (entries, y) = (self.notation.cells(&self.logs.rows()[member]), (member as f64 + 1.5) * ROW_HEIGHT);
             let cells = entries.iter().enumerate().map(|(column, entry)| {
-                let is_offending = self.is_key && self.answers.is_offending(member, *entry);
+                let is_offending = self.is_answer_key && self.answers.is_offending(member, *entry);
                 html! {
                     <g class={classes!("sheet-entry", is_offending.then_some("offending"))} style={term_style(Term(entry.term.into()))}>
                         {view_box((centre(column), y), (pitch - 3.0, ROW_HEIGHT - 5.0), entry.term.to_string())}
@@ -102,10 +102,10 @@ impl Sheet<'_> {
 
     fn view_verdict(&self) -> Html {
         let feasibility = &self.answers.verdict.feasibility;
-        let choice = |x: f64, name: &str, is_right: bool| {
+        let choice = |x: f64, name: &str, is_correct: bool| {
             html! {
                 <>
-                    {view_box((x + BOX_SIZE / 2.0, ROW_HEIGHT / 2.0), (BOX_SIZE, BOX_SIZE), self.answer(if is_right { "✓" } else { "" }))}
+                    {view_box((x + BOX_SIZE / 2.0, ROW_HEIGHT / 2.0), (BOX_SIZE, BOX_SIZE), self.answer(if is_correct { "✓" } else { "" }))}
                     {view_label("", (x + BOX_SIZE + 8.0, ROW_HEIGHT / 2.0), name.to_owned())}
                 </>
             }
@@ -116,7 +116,7 @@ impl Sheet<'_> {
                 {choice(110.0, tr!("sheet.no"), self.answers.is_impossible())}
             </>
         };
-        let reasons = if self.is_key {
+        let reasons = if self.is_answer_key {
             self.reasons()
         } else {
             Vec::new()
@@ -125,7 +125,7 @@ impl Sheet<'_> {
             .iter()
             .flat_map(|it| StyledText::plain(it).wrap((WIDTH - 20.0) / FONT_SIZE))
             .collect();
-        let height = if self.is_key {
+        let height = if self.is_answer_key {
             lines.len()
         } else {
             ANSWER_LINES
@@ -142,7 +142,8 @@ impl Sheet<'_> {
     /// Returns the paragraphs that justify the verdict.
     fn reasons(&self) -> Vec<String> {
         let verdict = &self.answers.verdict;
-        let is_conditional = verdict.later_term.is_some() || verdict.larger_cluster.is_some();
+        let is_conditional =
+            verdict.later_term.is_some() || verdict.feasible_cluster_size.is_some();
         let mut reasons = Vec::from_iter(is_conditional.then(|| verdict.heading(self.logs) + "."));
         match &verdict.feasibility {
             Feasibility::Possible(history) if history.terms().is_empty() => {
@@ -150,12 +151,13 @@ impl Sheet<'_> {
             }
             Feasibility::Possible(history) => {
                 let lines = self.notation.history_lines(history).into_iter();
-                reasons.extend(lines.map(|it| format!("{}: {}", it.heading, it.sentence)));
+                reasons.extend(lines.map(|it| format!("{}: {}", it.heading, it.description)));
             }
-            Feasibility::Impossible(_) => {
-                reasons.extend(self.notation.describe_defects(self.logs, &verdict.defects))
-            }
-            _ => reasons.extend(self.notation.explain(self.logs, verdict)),
+            Feasibility::Impossible(_) => reasons.extend(
+                self.notation
+                    .describe_defects(self.logs, &verdict.impossibilities),
+            ),
+            _ => reasons.extend(self.notation.explain_verdict(self.logs, verdict)),
         }
         reasons
     }
@@ -235,7 +237,7 @@ impl Sheet<'_> {
                 <>
                     {view_label("sheet-name", (0.0, y), self.notation.name(candidate))}
                     {for votes}
-                    {view_box((result_x, y), (116.0, BOX_SIZE), self.answer(&text::tally(logs, candidate)))}
+                    {view_box((result_x, y), (116.0, BOX_SIZE), self.answer(&text::describe_tally(logs, candidate)))}
                 </>
             }
         });
@@ -252,7 +254,7 @@ impl Sheet<'_> {
 
     /// Returns the content of an answer's box.
     fn answer(&self, text: &str) -> String {
-        if self.is_key {
+        if self.is_answer_key {
             text.to_owned()
         } else {
             String::new()

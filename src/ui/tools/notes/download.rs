@@ -36,7 +36,7 @@ pub enum DownloadMessage {
     Progress(f64),
     Drawn(Result<DrawnImage, String>),
     /// Reports whether the file on disk is still the one that was opened. `is_final` is whether all images were drawn before.
-    Compared {
+    ComparedWithDisk {
         is_unchanged: bool,
         is_final: bool,
     },
@@ -92,7 +92,7 @@ impl Component for Download {
             }
             (DownloadMessage::StartOrCancel, None) => self.start(ctx),
             (
-                DownloadMessage::Compared {
+                DownloadMessage::ComparedWithDisk {
                     is_unchanged: false,
                     ..
                 },
@@ -102,7 +102,7 @@ impl Component for Download {
                 self.notices
                     .push(tr!("notes.export.changed", file = props.file.name));
             }
-            (DownloadMessage::Compared { is_final, .. }, Some(_)) => {
+            (DownloadMessage::ComparedWithDisk { is_final, .. }, Some(_)) => {
                 if let Some(export) = self.export.take_if(|it| is_final && it.is_drawn()) {
                     self.status = export.save(&props.file);
                 }
@@ -170,7 +170,7 @@ impl Download {
             progress: 0.0,
         });
         compare_with_disk(ctx, false);
-        self.move_on(ctx);
+        self.advance_to_next_block(ctx);
     }
 
     /// Adds the image of the block that was being drawn.
@@ -197,17 +197,18 @@ impl Download {
             .into_iter()
             .chain(keeps_alt.then(|| tr!("notes.export.kept-alt")));
         self.notices
-            .extend(notices.map(|it| about_block(file, index, it)));
-        self.move_on(ctx);
+            .extend(notices.map(|it| format_block_message(file, index, it)));
+        self.advance_to_next_block(ctx);
     }
 
     /// Skips the blocks that have errors, and checks the file on disk again after the last block.
-    fn move_on(&mut self, ctx: &Context<Self>) {
+    fn advance_to_next_block(&mut self, ctx: &Context<Self>) {
         let (Some(export), file) = (&mut self.export, &ctx.props().file) else {
             return;
         };
         while export.paths.get(export.images.len()) == Some(&None) {
-            let notice = about_block(file, export.images.len(), tr!("notes.export.skipped"));
+            let notice =
+                format_block_message(file, export.images.len(), tr!("notes.export.skipped"));
             self.notices.push(notice);
             export.images.push(None);
         }
@@ -247,7 +248,7 @@ impl Download {
     }
 }
 
-/// Reads the file again, and sends [`DownloadMessage::Compared`]. Unpacking an outdated copy would undo the author's edits.
+/// Reads the file again, and sends [`DownloadMessage::ComparedWithDisk`]. Unpacking an outdated copy would undo the author's edits.
 fn compare_with_disk(ctx: &Context<Download>, is_final: bool) {
     let (file, source) = (ctx.props().file.clone(), ctx.props().source.clone());
     ctx.link().send_future(async move {
@@ -258,7 +259,7 @@ fn compare_with_disk(ctx: &Context<Download>, is_final: bool) {
                 .is_some_and(|bytes| file.has_content(&bytes)),
             None => true,
         };
-        DownloadMessage::Compared {
+        DownloadMessage::ComparedWithDisk {
             is_unchanged,
             is_final,
         }
@@ -276,7 +277,7 @@ impl Export {
         if count == 0 {
             return tr!("notes.export.nothing").to_owned();
         }
-        let markdown = file.illustrated(&self.images);
+        let markdown = file.text_with_images(&self.images);
         let added = self.zip.add(&file.name, markdown.as_bytes());
         match added.and_then(|()| self.zip.finish()) {
             Ok(download) => download.save(&name),
@@ -287,6 +288,6 @@ impl Export {
     }
 }
 
-fn about_block(file: &NotesFile, index: usize, text: &str) -> String {
+fn format_block_message(file: &NotesFile, index: usize, text: &str) -> String {
     tr!("block.line", n = file.blocks[index].line, cause = text)
 }

@@ -30,7 +30,7 @@ const STORAGE_KEY: &str = "quorum.notes";
 /// The pause in typing after which the result is updated, in milliseconds.
 const UPDATE_DELAY_MS: u32 = 400;
 /// The index after the examples, which stands for the script of the URL.
-const LINKED: usize = EXAMPLES.len();
+const LINKED_SCRIPT_INDEX: usize = EXAMPLES.len();
 
 /// The form in which a script is copied.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
@@ -45,7 +45,7 @@ pub enum Message {
     /// Loads the stored scripts, and shows the script of the URL if it has one.
     Open(Option<String>),
     /// Shows the example with this index, or the script of the URL after the last.
-    Choose(usize),
+    SelectExample(usize),
     SetScript(String),
     Draft(DraftMessage),
     /// Plays the script, and shows its result if it has no errors.
@@ -63,7 +63,7 @@ pub enum Message {
     /// Delivers the name and the content of a Markdown file, or the reason why it wasn't read, and the file on disk.
     FileRead(Result<(String, Vec<u8>), String>, Option<File>),
     /// Shows the file's block with this index.
-    ChooseBlock(usize),
+    SelectBlock(usize),
     CloseFile,
 }
 
@@ -79,7 +79,7 @@ pub struct State {
     /// The reason why the last file was refused.
     file_error: Option<String>,
     /// The last script that played to its end.
-    previewed: Option<String>,
+    previewed_script: Option<String>,
     /// The number of times that the editor has changed to another script.
     preview_key: u32,
     preview_height: Option<u32>,
@@ -99,7 +99,7 @@ impl Tool for State {
     fn update(&mut self, message: Message, player: &mut Player) {
         match message {
             Message::Open(linked) => self.open(linked, player),
-            Message::Choose(index) => {
+            Message::SelectExample(index) => {
                 if let Some(example) = EXAMPLES.get(index) {
                     let id = example.id.to_owned();
                     player.emit(Effect::SaveLocal(STORAGE_KEY.to_owned(), id));
@@ -137,9 +137,9 @@ impl Tool for State {
                 }
             }
             Message::FileRead(result, source) => self.open_file(result, source, player),
-            Message::ChooseBlock(index) => {
+            Message::SelectBlock(index) => {
                 if let Some(open) = &mut self.file {
-                    open.chosen = index;
+                    open.selected_block = index;
                 }
                 self.show_other_script();
             }
@@ -157,7 +157,7 @@ impl Tool for State {
         self.file = self
             .file
             .take()
-            .map(|it| OpenFile::new(it.file, it.source, it.chosen));
+            .map(|it| OpenFile::new(it.file, it.source, it.selected_block));
     }
 
     fn next_background_message(&self) -> Option<(Message, u32)> {
@@ -190,7 +190,7 @@ impl State {
         let chosen = load_local(STORAGE_KEY).unwrap_or_default();
         self.example = EXAMPLES.iter().position(|it| it.id == chosen).unwrap_or(0);
         if linked.is_some() {
-            (self.example, self.file) = (LINKED, None);
+            (self.example, self.file) = (LINKED_SCRIPT_INDEX, None);
         }
         self.linked = linked;
         self.show_other_script();
@@ -206,7 +206,7 @@ impl State {
             Ok(file) => {
                 // An author who has corrected a block wants to see it again.
                 let before = self.file.take().filter(|it| it.file.name == file.name);
-                let chosen = before.map_or(0, |it| it.chosen);
+                let chosen = before.map_or(0, |it| it.selected_block);
                 self.file = Some(OpenFile::new(Rc::new(file), source, chosen));
                 self.show_other_script();
                 player.emit(Effect::Focus(".notes-file h2"));
@@ -220,7 +220,10 @@ impl State {
 
     fn script(&self) -> String {
         if let Some(open) = &self.file {
-            return open.file.blocks[open.chosen].script.trim_end().to_owned();
+            return open.file.blocks[open.selected_block]
+                .script
+                .trim_end()
+                .to_owned();
         }
         let example = || EXAMPLES.get(self.example).map(|it| it.script());
         let changed = self
@@ -236,11 +239,11 @@ impl State {
     /// Returns the number of lines above the script in its file.
     fn line_offset(&self) -> usize {
         let open = self.file.as_ref();
-        open.map_or(0, |it| it.file.blocks[it.chosen].line)
+        open.map_or(0, |it| it.file.blocks[it.selected_block].line)
     }
 
     fn show_other_script(&mut self) {
-        (self.previewed, self.copied, self.file_error) = (None, None, None);
+        (self.previewed_script, self.copied, self.file_error) = (None, None, None);
         self.review = BlockReview::default();
         self.preview_key = self.preview_key.wrapping_add(1);
         self.update_preview();
@@ -250,7 +253,7 @@ impl State {
         (self.needs_update, self.reviewer) = (false, None);
         match Reviewer::new(&self.script()) {
             Ok(reviewer) => self.reviewer = Some(Box::new(reviewer)),
-            Err(review) => self.review = review.moved_down(self.line_offset()),
+            Err(review) => self.review = review.with_line_offset(self.line_offset()),
         }
         self.continue_review();
     }
@@ -261,9 +264,9 @@ impl State {
         };
         if let Some(review) = reviewer.advance(&mut script_slice()) {
             if review.errors.is_empty() {
-                self.previewed = Some(self.script());
+                self.previewed_script = Some(self.script());
             }
-            (self.review, self.reviewer) = (review.moved_down(self.line_offset()), None);
+            (self.review, self.reviewer) = (review.with_line_offset(self.line_offset()), None);
         }
     }
 }

@@ -19,13 +19,13 @@ pub struct OpenFile {
     /// The next block, while it is being played.
     reviewer: Option<Box<Reviewer>>,
     /// The index of the block in the editor.
-    pub chosen: usize,
+    pub selected_block: usize,
 }
 
 impl OpenFile {
-    pub fn new(file: Rc<NotesFile>, source: Option<File>, chosen: usize) -> OpenFile {
+    pub fn new(file: Rc<NotesFile>, source: Option<File>, selected_block: usize) -> OpenFile {
         OpenFile {
-            chosen: chosen.min(file.blocks.len() - 1),
+            selected_block: selected_block.min(file.blocks.len() - 1),
             file,
             source,
             reviews: Rc::default(),
@@ -53,7 +53,7 @@ impl OpenFile {
             },
             Err(review) => review,
         };
-        Rc::make_mut(&mut self.reviews).push(review.moved_down(block.line));
+        Rc::make_mut(&mut self.reviews).push(review.with_line_offset(block.line));
     }
 
     /// Renders the file's name and its totals.
@@ -96,7 +96,7 @@ impl OpenFile {
         let title = review.map(|it| &it.title[..]).filter(|it| !it.is_empty());
         html! {
             <li>
-                <button type="button" aria-pressed={(index == self.chosen).to_string()} onclick={on_click(Message::ChooseBlock(index))}>
+                <button type="button" aria-pressed={(index == self.selected_block).to_string()} onclick={on_click(Message::SelectBlock(index))}>
                     <span dir="auto">{title.or(comment).unwrap_or(tr!("notes.file.untitled")).trim()}</span>
                     <span class="dim">{tr!("notes.file.line", n = line)}</span>
                     {for problems}

@@ -3,7 +3,7 @@
 use super::download::{BlockDrawerView, Download};
 use super::open_file::OpenFile;
 use super::preview::Preview;
-use super::{Format, LINKED, Message, State, editor, outcomes, read_file};
+use super::{Format, LINKED_SCRIPT_INDEX, Message, State, editor, outcomes, read_file};
 use crate::ui::browser::{base_url, is_localhost_or_file, is_single_file};
 use crate::ui::components::{
     AutoCopyField, button, copy_status_text, file_button, segment_button, view_code_spans,
@@ -55,7 +55,7 @@ pub fn view(
             </div>
             <div class="notes-result">
                 // The key gives each example and block a new document, which starts at the first step.
-                if let Some(script) = &state.previewed {
+                if let Some(script) = &state.previewed_script {
                     <Preview key={state.preview_key} url={base_url() + &Location::of_script(script).with(Parameter::Lang, language().code()).to_url()} height={state.height()} step_request={state.step_request} />
                 }
                 {state.view_copy()}
@@ -80,12 +80,19 @@ fn view_file(open: &OpenFile, draw: BlockDrawerView) -> Html {
 
 impl State {
     fn view_examples(&self) -> Html {
-        let linked = self.linked.as_ref().map(|_| (LINKED, key!("notes.linked")));
+        let linked = self
+            .linked
+            .as_ref()
+            .map(|_| (LINKED_SCRIPT_INDEX, key!("notes.linked")));
         let names = linked
             .into_iter()
             .chain(EXAMPLES.iter().map(|it| it.name).enumerate());
         let buttons = names.map(|(index, name)| {
-            segment_button(tr(name), index == self.example, Message::Choose(index))
+            segment_button(
+                tr(name),
+                index == self.example,
+                Message::SelectExample(index),
+            )
         });
         html! { <div class="segments" role="group" aria-label={tr!("notes.examples")}>{for buttons}</div> }
     }

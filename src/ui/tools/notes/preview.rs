@@ -10,13 +10,13 @@ use yew::prelude::*;
 #[derive(Clone, Copy, PartialEq, Eq, Default)]
 pub struct StepRequest {
     step: usize,
-    count: u32,
+    generation: u32,
 }
 
 impl StepRequest {
     pub fn next(self, step: usize) -> StepRequest {
-        let count = self.count.wrapping_add(1);
-        StepRequest { step, count }
+        let generation = self.generation.wrapping_add(1);
+        StepRequest { step, generation }
     }
 }
 

@@ -55,8 +55,8 @@ fn view_rewind_slider(state: &State, player: &Player) -> Html {
         let steps: u32 = input_value(&event).parse().unwrap_or_default();
         Message::Seek(scale.time_at(f64::from(steps) / STEPS_PER_PERCENT))
     });
-    let marks: String = track
-        .action_marks
+    let markers: String = track
+        .action_markers
         .iter()
         .map(|at| format!("M{} 0v1", format_coord(*at)))
         .collect();
@@ -82,7 +82,7 @@ fn view_rewind_slider(state: &State, player: &Player) -> Html {
                         // A coming outage would answer the question in a scenario's caption.
                         if player.script.is_some() { <rect class="ahead" x={format!("{}%", format_coord(track.percent_at(now)))} width="100%" height="100%" /> }
                     </svg>
-                    <svg class="pg-marks" viewBox="0 0 100 1" preserveAspectRatio="none" aria-hidden="true"><path d={marks} /></svg>
+                    <svg class="pg-marks" viewBox="0 0 100 1" preserveAspectRatio="none" aria-hidden="true"><path d={markers} /></svg>
                     <input type="range" min="0" max={steps(100.0)} value={steps(track.percent_at(now))} data-us={now.0.to_string()} aria-valuetext={clock.clone()}
                         aria-label={tr!("playground.rewind")} aria-disabled={is_empty.then_some("true")} {oninput} />
                 </span>
@@ -101,7 +101,7 @@ pub fn view_cluster_size(state: &State, player: &Player) -> Html {
         fault_tolerance,
         ..
     } = QuorumSize::of(members);
-    let vitals = &player.frame().vitals;
+    let vitals = &player.frame().health;
     let tolerance = match vitals.reachable.checked_sub(quorum) {
         _ if vitals.reachable == members => {
             html! { <>{tr!("playground.tolerance")}{" "}<b>{fault_tolerance}</b></> }
@@ -112,14 +112,14 @@ pub fn view_cluster_size(state: &State, player: &Player) -> Html {
         None => html! { <b class="warn">{tr!("playground.quorum-lost")}</b> },
     };
     let resize = |grows: bool| {
-        let (id, name, sign, limit) = if grows {
+        let (id, name, symbol, limit) = if grows {
             ("more", tr!("playground.more"), "+", CLUSTER_SIZES.end())
         } else {
             ("fewer", tr!("playground.fewer"), "−", CLUSTER_SIZES.start())
         };
         html! {
             <button type="button" class="btn" data-press={id} aria-label={name} title={name}
-                aria-disabled={(members == *limit).then_some("true")} onclick={on_click(Message::GrowOrShrinkCluster(grows))}>{sign}</button>
+                aria-disabled={(members == *limit).then_some("true")} onclick={on_click(Message::GrowOrShrinkCluster(grows))}>{symbol}</button>
         }
     };
     let count = match members {

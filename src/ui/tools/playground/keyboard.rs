@@ -29,7 +29,7 @@ pub fn on_key_down(player: &Player) -> Callback<KeyboardEvent> {
                 dispatcher().emit(Navigation::Press(Control::PlayOrPause))
             }
             key @ ("ArrowLeft" | "ArrowRight") if may_step => {
-                dispatcher().emit(Navigation::StepSentence(key == "ArrowRight"))
+                dispatcher().emit(Navigation::StepStatusLine(key == "ArrowRight"))
             }
             _ => return,
         }

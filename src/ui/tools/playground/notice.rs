@@ -12,7 +12,7 @@ use yew::prelude::*;
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum Notice {
     /// An action at the position `at` has replaced `count` later ones, which are still on `branch`.
-    Replaced {
+    ActionsReplaced {
         count: usize,
         branch: BranchId,
         at: Position,
@@ -42,7 +42,7 @@ impl Notice {
                 .count();
             let count = (before.actions + added).saturating_sub(now.actions);
             if count > 0 {
-                return Some(Notice::Replaced {
+                return Some(Notice::ActionsReplaced {
                     count,
                     branch,
                     at: now.fork,
@@ -51,7 +51,7 @@ impl Notice {
         }
         match (shown, session.last_action()?.action) {
             // Several actions in one pause are undone together.
-            (Some(Notice::Replaced { at, .. }), _) if at.time == session.now() => shown,
+            (Some(Notice::ActionsReplaced { at, .. }), _) if at.time == session.now() => shown,
             (_, Action::Partition { .. }) if may_hint => Some(Notice::PartitionHint),
             (
                 _,
@@ -70,8 +70,8 @@ impl Notice {
 
     fn text(self) -> String {
         let text = match self {
-            Notice::Replaced { count: 1, .. } => tr!("playground.replaced-one"),
-            Notice::Replaced { count, .. } => return tr!("playground.replaced", n = count),
+            Notice::ActionsReplaced { count: 1, .. } => tr!("playground.replaced-one"),
+            Notice::ActionsReplaced { count, .. } => return tr!("playground.replaced", n = count),
             Notice::PartitionHint => tr!("playground.partition-hint"),
             Notice::KeyInValue => tr!("playground.key-in-value"),
             Notice::NoNextStep(outlook) => outlook.text(),
@@ -87,7 +87,7 @@ pub fn view_notice(state: &State) -> Html {
         <div class={classes!("pg-notice", (state.notice == Some(Notice::PartitionHint)).then_some("pg-hint"))} role="status">
             if let Some(notice) = state.notice {
                 <p>{notice.text()}</p>
-                if matches!(notice, Notice::Replaced { .. }) { {button("btn", tr!("playground.undo"), Message::Undo)} }
+                if matches!(notice, Notice::ActionsReplaced { .. }) { {button("btn", tr!("playground.undo"), Message::Undo)} }
                 {close_button("close-notice", Message::DismissNotice)}
             }
         </div>

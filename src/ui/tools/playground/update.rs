@@ -80,7 +80,9 @@ impl State {
     /// Pauses at the next or the previous sentence. It has no message of this tool, so that its code can load later.
     pub fn step(&mut self, forward: bool, player: &mut Player) {
         self.notice.take_if(|it| it.is_about_step());
-        if !player.step_sentence(forward) && !matches!(self.notice, Some(Notice::Replaced { .. })) {
+        if !player.step_status_line(forward)
+            && !matches!(self.notice, Some(Notice::ActionsReplaced { .. }))
+        {
             self.notice = Some(if forward {
                 Notice::NoNextStep(Outlook::new(&player.session))
             } else {
@@ -90,7 +92,7 @@ impl State {
     }
 
     fn undo(&mut self, player: &mut Player) {
-        if let Some(Notice::Replaced { branch, at, .. }) = self.notice.take() {
+        if let Some(Notice::ActionsReplaced { branch, at, .. }) = self.notice.take() {
             player.switch_branch(branch);
             player.seek_position(at);
             self.last_edit = Some((branch, player.session.edits()));

@@ -36,7 +36,7 @@ pub enum Message {
     /// Plays from the previous stop to this one.
     PlayToStop(usize),
     /// Returns to the moment at which the reader left the scenario.
-    Return,
+    ReturnToScript,
 }
 
 struct OpenScenario {
@@ -48,7 +48,7 @@ struct OpenScenario {
     /// The index of the step whose caption is shown.
     step: usize,
     /// Whether the run has the reader's actions.
-    is_own: bool,
+    has_reader_actions: bool,
 }
 
 /// The step whose caption is shown.
@@ -111,7 +111,7 @@ impl Tool for State {
             ShownStep {
                 index,
                 view: outline.view_of(index).unwrap_or_default(),
-                range: (!open.is_own).then_some(range),
+                range: (!open.has_reader_actions).then_some(range),
                 progress: open.progress(player),
             }
         });
@@ -156,7 +156,7 @@ impl State {
 
     /// Starts playback if the reader's first action finds it paused between two steps, where the reader didn't pause it.
     pub fn after_reader_action(&mut self, player: &mut Player) {
-        if let Some(open) = self.open.as_mut().filter(|it| !it.is_own) {
+        if let Some(open) = self.open.as_mut().filter(|it| !it.has_reader_actions) {
             let position = position_on_branch(&player.session, open.playback.branch);
             let step_start = open.outline.timeline.steps[open.step].start;
             player.playback.is_playing |=
@@ -174,7 +174,7 @@ impl State {
     }
 
     fn show(&mut self, mut run: CaptionedRun, player: &mut Player) {
-        let (outline, mut step) = (run.outline.clone(), 0);
+        let (outline, mut step) = (run.captioned_timeline.clone(), 0);
         // An author who is editing the script stays at the same step.
         if let Some(before) = self.open.as_ref().filter(|it| {
             (&it.outline.title, &it.outline.captions[0]) == (&outline.title, &outline.captions[0])
@@ -189,7 +189,7 @@ impl State {
             heartbeat_steps: run.usage.heartbeat_steps.clone(),
             action_count: count_actions(&run.session),
             step,
-            is_own: false,
+            has_reader_actions: false,
         });
         player.emit(Effect::ShowScenario(Box::new(run)));
     }
@@ -203,16 +203,16 @@ impl State {
 impl OpenScenario {
     fn refresh(&mut self, player: &Player) {
         self.playback.refresh(&self.outline.timeline, player);
-        self.is_own = self.playback.progress.has_branched
+        self.has_reader_actions = self.playback.progress.has_branched
             || count_actions(&player.session) != self.action_count;
-        if !self.is_own {
+        if !self.has_reader_actions {
             self.step = self.outline.step_at(player.session.position(), self.step);
         }
     }
 
     fn control_playback(&mut self, message: Message, player: &mut Player) {
         self.refresh(player);
-        if self.is_own {
+        if self.has_reader_actions {
             self.return_to_script(player);
         }
         match message {

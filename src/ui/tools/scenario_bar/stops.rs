@@ -10,7 +10,7 @@ pub struct StopProgress {
     pub stop: usize,
     pub last_stop: usize,
     /// Whether the playhead is still before `stop`.
-    pub is_under_way: bool,
+    pub is_before_stop: bool,
 }
 
 impl OpenScenario {
@@ -34,7 +34,7 @@ impl OpenScenario {
         StopProgress {
             stop: target.map_or(0, |_| next + 1),
             last_stop: steps.len(),
-            is_under_way: !self.is_own
+            is_before_stop: !self.has_reader_actions
                 && target.is_some_and(|it| position < self.outline.end_of(*it)),
         }
     }

@@ -16,17 +16,17 @@ pub fn view_bar(state: &State, player: &Player, is_slide: bool) -> Html {
     };
     let (outline, steps) = (&open.outline, open.outline.step_count());
     let caption = match &outline.captions[open.step][..] {
-        _ if open.is_own => tr!("block.own"),
+        _ if open.has_reader_actions => tr!("block.own"),
         "" if is_slide => &outline.title,
         "" if outline.title.is_empty() && !outline.hides_controls() => tr!("block.no-caption"),
         caption => caption,
     };
     let has_dots = is_slide && (2..=MAX_DOTS).contains(&steps);
-    let is_counted = !open.is_own && steps > 1 && open.step < steps && !has_dots;
+    let is_counted = !open.has_reader_actions && steps > 1 && open.step < steps && !has_dots;
     let dots =
         (0..steps).map(|step| html! { <i data-reached={(step <= open.step).then_some("")} /> });
     html! {
-        <section class="pg-scenario" aria-label={tr!("block.scenario")} data-own={open.is_own.then_some("")}>
+        <section class="pg-scenario" aria-label={tr!("block.scenario")} data-own={open.has_reader_actions.then_some("")}>
             if !outline.title.is_empty() { <h2 dir={text_direction(&outline.title)}>{&outline.title}</h2> }
             if is_counted { <span class="pg-scenario-step">{tr!("scenario.step", n = open.step + 1, all = steps)}</span> }
             if has_dots { <span class="pg-scenario-step" role="img" aria-label={tr!("scenario.step", n = steps.min(open.step + 1), all = steps)}>{for dots}</span> }
@@ -57,8 +57,8 @@ impl OpenScenario {
         let is_at_start = self.step == 0 && position <= outline.start();
         let is_playing_step = player.playback.is_playing && player.auto_pause_at().is_some();
         let last = outline.captions.len() - 1;
-        let (label, message, is_primary) = if self.is_own {
-            (tr!("block.return"), Message::Return, true)
+        let (label, message, is_primary) = if self.has_reader_actions {
+            (tr!("block.return"), Message::ReturnToScript, true)
         } else if is_playing_step {
             (tr!("block.skip"), Message::Next, false)
         } else if last == 0 && outline.start() == outline.timeline.end {

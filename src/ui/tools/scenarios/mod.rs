@@ -155,9 +155,10 @@ impl State {
             .active
             .as_ref()
             .filter(|it| !it.playback.progress.has_branched)?;
-        active
-            .script_steps()
-            .caption(active.scenario, active.playback.progress.done)
+        active.script_steps().caption(
+            active.scenario,
+            active.playback.progress.completed_statements,
+        )
     }
 
     pub fn active_name(&self) -> Option<&'static str> {

@@ -96,7 +96,7 @@ impl ActiveScenario {
         let total = self.script_steps().steps.len();
         let state = if progress.has_branched {
             Some(("own", tr!("scenario.own")))
-        } else if progress.done == total {
+        } else if progress.completed_statements == total {
             Some(("passed", tr!("scenario.passed")))
         } else {
             None
@@ -120,7 +120,7 @@ impl ActiveScenario {
                 <div class="row between">
                     {step("scenario-before", tr!("scenario.before"), Message::PreviousStep, back)}
                     <span class="mono dim" data-testid="scenario-step">
-                        {tr!("scenario.step", n = progress.done.min(total), all = total)}
+                        {tr!("scenario.step", n = progress.completed_statements.min(total), all = total)}
                     </span>
                     {step("scenario-next", tr!("scenario.next"), Message::NextStep, forward)}
                 </div>
@@ -159,9 +159,9 @@ impl ActiveScenario {
 
     fn view_step(&self, index: usize, step: &Step, text: Html) -> Html {
         let progress = self.playback.progress;
-        let (symbol, state, name) = if index < progress.done {
+        let (symbol, state, name) = if index < progress.completed_statements {
             ("✓", "done", tr!("scenario.line.done"))
-        } else if index > progress.done || progress.has_branched {
+        } else if index > progress.completed_statements || progress.has_branched {
             ("", "ahead", tr!("scenario.line.ahead"))
         } else {
             ("▶", "now", tr!("scenario.line.now"))

@@ -84,11 +84,11 @@ fn scenario_plays_from_the_start() {
     assert!(status.contains("leader crashes"));
     page.player.session.advance(300_000);
     page.state.refresh(&page.player);
-    let before = page.active().playback.progress.done;
+    let before = page.active().playback.progress.completed_statements;
     assert!(before > 0, "progress follows playback");
     page.send(Message::NextStep);
     assert_eq!(
-        page.active().playback.progress.done,
+        page.active().playback.progress.completed_statements,
         before,
         "plays, not jumps"
     );
@@ -98,14 +98,17 @@ fn scenario_plays_from_the_start() {
     });
     page.state.refresh(&page.player);
     assert!(wall.is_some(), "playback stops at the next step");
-    assert!(page.active().playback.progress.done > before);
+    assert!(page.active().playback.progress.completed_statements > before);
     while page.active().playback.progress.can_seek.1 {
         page.send(Message::NextStep);
     }
     let all = page.active().script_steps().steps.len();
-    assert_eq!(page.active().playback.progress.done, all);
+    assert_eq!(page.active().playback.progress.completed_statements, all);
     page.send(Message::PreviousStep);
-    assert_eq!(page.active().playback.progress.done, all - 1);
+    assert_eq!(
+        page.active().playback.progress.completed_statements,
+        all - 1
+    );
     page.seek_statement(0);
     assert_eq!(page.player.session.steps(), 0);
 }
@@ -115,13 +118,13 @@ fn acting_by_hand_is_undone_by_returning_to_the_scenario() {
     let mut page = Fixture::new();
     page.open_with_script("leader-crash");
     page.seek_statement(3);
-    let before = page.active().playback.progress.done;
+    let before = page.active().playback.progress.completed_statements;
     let main = page.player.session.current_branch();
     page.crash_member();
     assert!(page.active().playback.progress.has_branched);
     page.send(Message::ReturnToScript);
     assert_eq!(page.player.session.current_branch(), main);
-    assert!(page.active().playback.progress.done >= before);
+    assert!(page.active().playback.progress.completed_statements >= before);
     let other = Session::new(WorldOptions::with_members(5), 1).unwrap();
     page.load_session(other, true);
     assert_eq!(
@@ -150,7 +153,7 @@ fn reload_keeps_the_scenario_branch() {
     let mut page = Fixture::new();
     page.open_with_script("leader-crash");
     page.seek_statement(3);
-    let before = page.active().playback.progress.done;
+    let before = page.active().playback.progress.completed_statements;
     page.crash_member();
     page.send(Message::ShowList);
     let mut reloaded = page.reloaded();
@@ -158,7 +161,7 @@ fn reload_keeps_the_scenario_branch() {
     assert!(reloaded.active().playback.progress.has_branched);
     reloaded.send(Message::ReturnToScript);
     assert!(!reloaded.active().playback.progress.has_branched);
-    assert!(reloaded.active().playback.progress.done >= before);
+    assert!(reloaded.active().playback.progress.completed_statements >= before);
     assert!(Fixture::new().reloaded().state.active.is_none());
 }
 
@@ -178,7 +181,7 @@ fn steps_are_grouped_by_comment_by_default() {
     page.send(Message::NextStep);
     page.send(Message::NextStep);
     assert_eq!(
-        page.active().playback.progress.done,
+        page.active().playback.progress.completed_statements,
         1,
         "a second click jumps"
     );

@@ -184,7 +184,7 @@ impl State {
         if let Some(finder) = search.shrinking_thread() {
             workers.terminate_all_except(finder);
         }
-        let tried = search.progress().tried.min(MAX_RUNS);
+        let tried = search.progress().runs_tried.min(MAX_RUNS);
         let left = workers.elapsed_ms() / 1_000.0 * (MAX_RUNS - tried) as f64 / tried as f64;
         self.seconds_left = (tried > 0).then_some(left as u64);
     }

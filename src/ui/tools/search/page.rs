@@ -28,7 +28,7 @@ pub fn view(state: &State) -> Html {
                 <div class="row">
                     if is_searching {
                         {button("btn", tr!("what-if.stop"), Message::Stop)}
-                        <progress max={MAX_RUNS.to_string()} value={progress.tried.to_string()}
+                        <progress max={MAX_RUNS.to_string()} value={progress.runs_tried.to_string()}
                             aria-label={tr!("what-if.plays")} />
                     } else {
                         {button("btn primary", tr!("search.begin"), Message::Start)}
@@ -135,7 +135,7 @@ impl State {
     /// Returns a summary of the runs and steps tried, with the estimated time left while the search is running.
     fn progress_text(&self, progress: &SearchProgress) -> String {
         let counts: [(&str, &dyn Display); 2] =
-            [("n", &progress.tried), ("steps", &progress.steps)];
+            [("n", &progress.runs_tried), ("steps", &progress.steps)];
         let is_searching = self.is_searching() && progress.found.is_none();
         let left = self.seconds_left.filter(|_| is_searching);
         let left = left.map(|left| match left {
@@ -154,7 +154,7 @@ fn view_counterexample(found: &CounterexampleView) -> Html {
     html! {
         <>
             <p class="error" data-testid="search-failure">{format!("✕ {}", found.failure)}</p>
-            <p data-shortest={found.is_shortest.to_string()} data-testid="search-size">{found.size.clone()}</p>
+            <p data-shortest={found.is_shortest.to_string()} data-testid="search-size">{found.size_text.clone()}</p>
             <ol class="plain small">{for steps}</ol>
             {button("btn primary", tr!("search.watch"), Message::OpenCounterexample)}
         </>

@@ -144,7 +144,7 @@ impl Tool for State {
             steps: step,
             names: scene.names(),
             options: DiagramOptions {
-                view: self.viewport.time_window,
+                window: self.viewport.time_window,
                 size: self.viewport.size,
                 member: Some(player.selected_member()),
                 message: selected_message(player),
@@ -158,10 +158,10 @@ impl Tool for State {
             incident.sequence_diagram(&key.options)
         } else {
             if self.is_fitted {
-                key.options.view =
+                key.options.window =
                     fitted_window(&player.session, self.viewport.size.0, self.shown_step);
                 (self.viewport.time_window, self.viewport.follows_playhead) =
-                    (key.options.view, false);
+                    (key.options.window, false);
             }
             let figure = Figure::new(
                 &player.session,
@@ -244,23 +244,28 @@ fn save_svg_effect(state: &State, player: &Player) -> Effect {
 
 /// Returns the visible time range of the sequence diagram as an SVG document.
 pub fn export_svg(state: &State, player: &Player) -> String {
-    let (view, session) = (state.viewport.time_window, &player.session);
+    let (window, session) = (state.viewport.time_window, &player.session);
     let options = DiagramOptions {
-        view,
+        window,
         size: EXPORT_SIZE_PX,
         member: None,
         message: selected_message(player),
         entry: player.explained_entry(),
     };
-    let diagram = Figure::new(session, &options, state.figure_kind(FigureKind::Still)).diagram;
+    let diagram = Figure::new(
+        session,
+        &options,
+        state.figure_kind(FigureKind::StaticImage),
+    )
+    .diagram;
     let members = diagram.lanes.iter();
     let members = members.filter(|lane| matches!(lane.address, Some(Address::Member(_))));
     let name = tr!(
         "sequence.paper.run",
         members = members.count(),
         seed = session.seed(),
-        from = view.start(),
-        to = view.to().min(session.now())
+        from = window.start(),
+        to = window.to().min(session.now())
     );
     svg(&diagram, EXPORT_SIZE_PX, &name)
 }
@@ -334,14 +339,14 @@ pub fn view_for_image(
     window: Option<TimeWindow>,
 ) -> Html {
     let options = DiagramOptions {
-        view: window.unwrap_or_else(|| fitted_window(&player.session, size.0, step)),
+        window: window.unwrap_or_else(|| fitted_window(&player.session, size.0, step)),
         size,
         member: None,
         message: None,
         entry: None,
     };
     view_still(
-        &Figure::new(&player.session, &options, FigureKind::Still).diagram,
+        &Figure::new(&player.session, &options, FigureKind::StaticImage).diagram,
         size,
     )
 }

@@ -14,12 +14,12 @@ use quorum_cluster::{EtcdVersion, WorldOptions};
 use quorum_raft::rules::{Rule, Rules};
 use quorum_sim::LinkOptions;
 use quorum_timeline::{Session, Setup};
-use quorum_view::Wording;
+use quorum_view::ToLocalizedString;
 use quorum_view::commands::CommandTarget;
 use quorum_view::kubernetes;
 use quorum_view::settings::{
-    Field, OneWayLatencies, Preset, Section, parse_members, parse_seed, run_kubeadm_startup,
-    warnings_with_latencies,
+    Field, OneWayLatencies, Preset, Section, option_warnings, parse_members, parse_seed,
+    run_kubeadm_startup,
 };
 use quorum_words::tr;
 use quorum_workbench::topology::{
@@ -385,7 +385,7 @@ impl State {
             (raft.pre_vote, raft.check_quorum, raft.rules) =
                 (true, true, raft.rules.with(Rule::NoopAtStart));
         }
-        let others = warnings_with_latencies(&options, &distances);
+        let others = option_warnings(&options, &distances);
         too_short.into_iter().chain(others).collect()
     }
 
@@ -396,8 +396,8 @@ impl State {
         options.raft.rules = self.rules;
         let typed = self.overrides.iter();
         let errors = typed.filter_map(|(field, text)| {
-            let refused = field.set(&mut options, text);
-            refused.err().map(|message| (*field, message))
+            let parse_result = field.set(&mut options, text);
+            parse_result.err().map(|message| (*field, message))
         });
         let errors = errors.collect();
         if !self.has_custom_election_range() {

@@ -123,13 +123,13 @@ fn disabled_rule_is_shown_in_the_frame() {
     page.send(Message::ToggleRule(Rule::PreVote));
     page.send(Message::Start);
     assert_eq!(
-        page.player.frame().vitals.disabled_rules,
+        page.player.frame().health.disabled_rules,
         ["commit-own-term"]
     );
     assert!(!page.state.rules.all_on());
     page.send(Message::EnableAllRules);
     page.send(Message::Start);
-    assert!(page.player.frame().vitals.disabled_rules.is_empty());
+    assert!(page.player.frame().health.disabled_rules.is_empty());
 }
 
 #[test]

@@ -39,7 +39,7 @@ pub fn view_dialog(open: ViewId, shows_run: bool, options: Html, content: Html) 
 }
 
 /// Renders the choice between the open lesson or scenario and its run. A scenario's file is always its run.
-pub fn view_subject_switch(state: &State, tab: ViewId) -> Html {
+pub fn view_content_switch(state: &State, tab: ViewId) -> Html {
     let scenario = state.scenario.as_ref().filter(|_| tab != ViewId::File);
     let lesson = state.lesson.as_ref().map(|it| &it.title[..]);
     html! {

@@ -21,8 +21,8 @@ pub fn view(state: &State, destination: Location) -> Html {
             let link = base_url() + &destination.with_fragment(run.clone()).to_url();
             view_link(state, link, tr!("recording.link"), tr!("share.link.run"))
         }
-        Some(Ok(subject @ EmbedContent::Lesson(name, _))) => {
-            let link = static_lesson_url(subject)
+        Some(Ok(content @ EmbedContent::Lesson(name, _))) => {
+            let link = static_lesson_url(content)
                 .unwrap_or_else(|| base_url() + &Location::of_lesson(name).to_url());
             view_link(
                 state,
@@ -47,8 +47,8 @@ pub fn view_for_logs(state: &State, logs: &Location) -> Html {
 }
 
 /// Returns the URL of a lesson's static page, if it has one. Unlike a link to the app, it gets a link preview in chats.
-fn static_lesson_url(subject: &EmbedContent) -> Option<String> {
-    let EmbedContent::Lesson(name, 1) = subject else {
+fn static_lesson_url(content: &EmbedContent) -> Option<String> {
+    let EmbedContent::Lesson(name, 1) = content else {
         return None;
     };
     let mut link = static_pages_url()? + &page_url(name)?;

@@ -15,14 +15,14 @@ use crate::ui::browser::read_text_file;
 use crate::ui::player::{Chunk, Effect, Navigation, Player, Tool, ViewId, dispatcher};
 use crate::ui::router::Location;
 pub use alerts::view_dialogs;
-pub use dialog::{view_button, view_dialog, view_subject_switch};
+pub use dialog::{view_button, view_content_switch, view_dialog};
 pub use file_tab::view as view_file_tab;
 pub use link_tab::{view as view_link_tab, view_for_logs as view_logs_link_tab};
 use quorum_sharing::embed::{EmbedContent, ShareableLesson};
 use quorum_timeline::{
     FILE_ENDING, MAX_TEXT, OpenError, Replay, ReplayProgress, Replayer, Saved, Session,
 };
-use quorum_view::Wording;
+use quorum_view::ToLocalizedString;
 use quorum_words::tr;
 use std::rc::Rc;
 use web_sys::File;

@@ -17,7 +17,7 @@ use yew::prelude::*;
 /// The maximum width of an endpoint's name, in columns.
 const MAX_ENDPOINT_COLUMNS: usize = 11;
 /// The maximum width of the request in an accessible name, in columns.
-const MAX_SPOKEN_COLUMNS: usize = 160;
+const MAX_ARIA_LABEL_COLUMNS: usize = 160;
 
 #[derive(PartialEq)]
 pub struct ClientProps {
@@ -39,7 +39,7 @@ impl Memo for ClientProps {
             |by_keyboard| Navigation::Select(CommandTarget::Client(client.id), by_keyboard);
         let (member, middle) = (self.names.member(client.member), format_coord(width / 2.0));
         let name = tr!("playground.client", client = client_letter(client.id));
-        let (activity, tone) = self.activity(MAX_SPOKEN_COLUMNS);
+        let (activity, tone) = self.activity(MAX_ARIA_LABEL_COLUMNS);
         let label = tr!(
             "client.label",
             client = client.name,
@@ -83,7 +83,7 @@ impl ClientProps {
     /// Returns the client's state or its latest request, such as `ann: ✓ OK`, within so many columns.
     fn activity(&self, columns: usize) -> (String, WriteTone) {
         let client = &self.client;
-        let text = match (client.load, &self.request) {
+        let text = match (client.requests_per_second, &self.request) {
             _ if client.paused => tr!("client.paused").to_owned(),
             (Some(rate), _) => tr!("client.rate", rate = rate),
             // While a command connects, the latest response belongs to the previous command.

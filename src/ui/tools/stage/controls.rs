@@ -13,7 +13,7 @@ use yew::prelude::*;
 pub fn view_corner_buttons(props: &StageProps) -> Html {
     html! {
         <div class="stagebar">
-            if props.corners == StageCorners::Buttons && props.frame.member_ids.len() > 1 && props.can_cut {
+            if props.corners == StageCorners::Buttons && props.frame.member_ids.len() > 1 && props.can_partition {
                 <button type="button" class="btn" id="network"
                     onclick={on_click(Navigation::Select(CommandTarget::Network, true))}>{tr!("network.button")}</button>
             }
@@ -51,7 +51,7 @@ pub(super) fn view_open_card(props: &StageProps, positions: &Positions, zoom: f6
     .concat();
     let at = positions
         .member_layout
-        .place_box_avoiding((centre, radius), CARD_SIZE, &taken);
+        .place_box((centre, radius), CARD_SIZE, &taken);
     let style = format!(
         "left:{}px;top:{}px;scale:{zoom:.2}",
         format_coord(at.x * zoom),

@@ -163,7 +163,7 @@ impl Component for StageDiagram {
         html! {
             // Cancel `selectstart`, or drawing a line in Safari would select the members' names.
             <div class={classes!("stage", props.draft_sides().map(|_| "choosing-sides"), props.kubernetes.is_some().then_some("with-shop"))} ref={&self.container_ref}
-                role="group" data-testid="stage" aria-label={props.frame.names.stage_label(&props.frame.vitals, &props.frame.partition_sides)}
+                role="group" data-testid="stage" aria-label={props.frame.names.stage_label(&props.frame.health, &props.frame.partition_sides)}
                 onselectstart={|event: Event| event.prevent_default()}>
                 <svg width={width.clone()} height={height.clone()} viewBox={view_box.clone()} class="backdrop" role="none">
                     if let Some(positions) = &self.positions { {self.view_backdrop(ctx, positions)} }
@@ -281,7 +281,7 @@ impl StageDiagram {
         let heartbeat_links = props.frame.replication.heartbeat_links.clone();
         let links = LinksProps {
             positions: positions.clone(),
-            selected: Some(props.selection.target).filter(|it| props.marks(*it)),
+            selected: Some(props.selection.target).filter(|it| props.is_shown_as_selected(*it)),
             highlights: props.highlights.clone(),
             names: props.frame.names.clone(),
             hovered: self.hovered_link.filter(|_| self.gesture.is_none()),
@@ -298,7 +298,7 @@ impl StageDiagram {
                 {memo(links)}
                 // A client's card may have to overlap a partition line, and must not hide it.
                 <g>{view_clients(props, positions)}</g>
-                {view_partition_lines(positions, &props.frame.names, (props.can_cut && props.draft_sides().is_none()).then_some(&grab))}
+                {view_partition_lines(positions, &props.frame.names, (props.can_partition && props.draft_sides().is_none()).then_some(&grab))}
                 <g>{view_lost_messages(props, positions, self.meter_areas(props, positions))}</g>
             </>
         }
@@ -420,10 +420,10 @@ fn view_members(props: &StageProps, positions: &Shared<Positions>) -> Html {
             short_name,
             positions: positions.clone(),
             // Shortcuts act on the member that was selected last.
-            is_selected: if props.marks_selection() {
+            is_selected: if props.shows_selection() {
                 is_last_selected && !props.selection.target.is_worker_node()
             } else {
-                props.marks(CommandTarget::Member(member.id))
+                props.is_shown_as_selected(CommandTarget::Member(member.id))
             },
             is_last_selected,
             has_power_button: props.has_power_buttons && props.draft_sides().is_none(),
@@ -481,9 +481,9 @@ fn view_clients(props: &StageProps, positions: &Shared<Positions>) -> Html {
             size: *size,
             area: *area,
             // An idle client has nothing to operate.
-            is_selectable: props.marks_selection()
+            is_selectable: props.shows_selection()
                 || props.can_select_links
-                    && (client.busy || client.load.is_some() || client.pending > 0),
+                    && (client.busy || client.requests_per_second.is_some() || client.pending > 0),
             hides_spoilers: props.hides_spoilers,
             names: props.frame.names.clone(),
         };

@@ -28,10 +28,10 @@ pub fn view_badges(machine: &MachineView, radius: f64, scale: f64) -> Html {
             {view_disk_badge(machine, at(1.0, 1.0))}
             {view_clock_badge(machine, at(-1.0, 1.0))}
             {view_backlog_badge(machine, at(-1.3, 0.1))}
-            if machine.expired {
-                {view_expired_cert_badge(transform(offset + if machine.failure.is_some() { 22.0 } else { 0.0 }, -offset))}
+            if machine.has_expired_certificates {
+                {view_expired_cert_badge(transform(offset + if machine.startup_error.is_some() { 22.0 } else { 0.0 }, -offset))}
             }
-            if machine.failure.is_some() {
+            if machine.startup_error.is_some() {
                 <g class="badge refused" transform={at(1.0, -1.0)}>
                     <path d="M0 -9L9 7H-9z" /><text y="5">{"!"}</text>
                 </g>
@@ -43,21 +43,21 @@ pub fn view_badges(machine: &MachineView, radius: f64, scale: f64) -> Html {
 /// Renders a member's disk badge, a rectangle. A gap in its outline means unsynced writes, two bars mean a stalled
 /// disk, and a wave means a slow disk. The gap and the wave match the symbols for unsynced log entries and slow links.
 fn view_disk_badge(machine: &MachineView, at: String) -> Html {
-    if machine.unsynced == 0 && !machine.disk_stalled && !machine.disk_slow {
+    if machine.unsynced_entries == 0 && !machine.disk_stalled && !machine.disk_slow {
         return Html::default();
     }
     let is_slow = machine.disk_slow && !machine.disk_stalled;
-    let outline = match machine.unsynced {
+    let outline = match machine.unsynced_entries {
         0 => "M-9 -7H9V7H-9z",
         _ => "M-4 7H-9V-7H9V7H4",
     };
     html! {
-        <g class="badge disk" transform={at} data-badge="disk" data-unsynced={machine.unsynced.to_string()}
+        <g class="badge disk" transform={at} data-badge="disk" data-unsynced={machine.unsynced_entries.to_string()}
             data-stalled={machine.disk_stalled.to_string()} data-slow={machine.disk_slow.to_string()}>
-            <title>{tr!("badge.unsynced", n = machine.unsynced)}</title>
+            <title>{tr!("badge.unsynced", n = machine.unsynced_entries)}</title>
             <rect class="back" x="-10" y="-8" width={if is_slow { "29" } else { "20" }} height="16" />
             <path d={outline} />
-            if machine.unsynced > 0 { <text y="4">{machine.unsynced.to_string()}</text> }
+            if machine.unsynced_entries > 0 { <text y="4">{machine.unsynced_entries.to_string()}</text> }
             if machine.disk_stalled { <path class="bars" d="M13 -6V6M17 -6V6" /> }
             if is_slow { <path class="slow" d="M14 -7q6 3.5 0 7t0 7" /> }
         </g>
@@ -93,17 +93,21 @@ fn view_clock_badge(machine: &MachineView, at: String) -> Html {
 
 /// Renders the badge of a slow or paused member: its number of queued messages and its processing delay.
 fn view_backlog_badge(machine: &MachineView, at: String) -> Html {
-    if machine.delay_us == 0 && machine.inbox == 0 {
+    if machine.delay_us == 0 && machine.queued_inputs == 0 {
         return Html::default();
     }
     let text = match machine.delay_us {
-        0 => format!("+{}", machine.inbox),
-        us => format!("+{} · {}", machine.inbox, names::format_duration(us)),
+        0 => format!("+{}", machine.queued_inputs),
+        us => format!(
+            "+{} · {}",
+            machine.queued_inputs,
+            names::format_duration(us)
+        ),
     };
     let width = (14.0 + 6.2 * text.chars().count() as f64).floor();
     html! {
         <g class="badge process" transform={at} data-badge="process">
-            <title>{tr!("badge.inbox", n = machine.inbox)}</title>
+            <title>{tr!("badge.inbox", n = machine.queued_inputs)}</title>
             <rect class="back" x={format_coord(8.0 - width)} y="-8" width={format_coord(width)} height="16" rx="3" />
             <text x="2" y="4" text-anchor="end">{text}</text>
         </g>

@@ -130,8 +130,8 @@ impl Gesture {
             }),
             Gesture::DrawLine(stroke) => {
                 let (first, last) = (*stroke.first()?, *stroke.last()?);
-                if let Some((rest, cut_off)) = split_members(positions, stroke) {
-                    return Some(Message::Split(rest, cut_off));
+                if let Some((rest, isolated)) = split_members(positions, stroke) {
+                    return Some(Message::Split(rest, isolated));
                 }
                 if first.distance(last) > MAX_CLICK_DISTANCE_PX {
                     return None;

@@ -84,10 +84,10 @@ impl Memo for ControlPlaneProps {
         };
         let middle = |area: &Rect| (area.left + area.right) / 2.0;
         let workers = layout.worker_platforms.iter().zip(&demo.workers);
-        let workers = workers.map(|(slab, node)| {
+        let workers = workers.map(|(platform, node)| {
             wire(
-                middle(slab),
-                (slab.bottom, -layout.api_server_height),
+                middle(platform),
+                (platform.bottom, -layout.api_server_height),
                 node.runs,
             )
         });
@@ -147,7 +147,7 @@ struct WorkerNodeProps {
 impl Memo for WorkerNodeProps {
     fn view(&self) -> Html {
         let (worker, layout) = (&self.worker, self.positions.kubernetes.as_ref());
-        let Some((layout, slab)) =
+        let Some((layout, platform)) =
             layout.and_then(|p| Some((p, p.worker_platforms.get(self.index)?)))
         else {
             return Html::default();
@@ -159,7 +159,7 @@ impl Memo for WorkerNodeProps {
                 dispatcher().emit(select);
             }
         };
-        let (corners, width) = layout.pod_positions(slab, worker.pods.len());
+        let (corners, width) = layout.pod_positions(platform, worker.pods.len());
         let scale = width / POD_SIZE.0;
         let pods = worker.pods.iter().zip(&corners).map(|(p, at)| {
             let transform = format!("{} scale({scale:.3})", svg_translate(*at));
@@ -175,7 +175,7 @@ impl Memo for WorkerNodeProps {
             let matching = worker.pods.iter().zip(&corners).filter(|(p, _)| matches(p));
             let lefts: Vec<f64> = matching.map(|(_, at)| at.x).collect();
             let x = (lefts.first()? + lefts.last()? + width) / 2.0;
-            let y = slab.top - POD_SIZE.1 * scale - layout.font_size * 0.7;
+            let y = platform.top - POD_SIZE.1 * scale - layout.font_size * 0.7;
             Some(Point::new(x, y))
         };
         let note = |class: &'static str, text: &'static str, matches: &dyn Fn(&Pod) -> bool| {
@@ -201,13 +201,13 @@ impl Memo for WorkerNodeProps {
                 data-spoken={self.is_highlighted.to_string()}>
                 <g role="button" tabindex="0" aria-label={describe_worker(worker)} aria-pressed={self.is_selected.to_string()}
                     onclick={on_click(select)} {onkeydown}>
-                    {view_rect("worker-frame", &layout.worker_bounds(slab), 8.0)}
+                    {view_rect("worker-frame", &layout.worker_bounds(platform), 8.0)}
                     {for pods}
-                    {view_rect("slab", slab, (slab.bottom - slab.top) / 2.0)}
+                    {view_rect("slab", platform, (platform.bottom - platform.top) / 2.0)}
                 </g>
                 <g class="card-text" aria-hidden="true">
                     {label}
-                    {view_name(&title, layout.worker_name_position(slab), layout, self.is_highlighted)}
+                    {view_name(&title, layout.worker_name_position(platform), layout, self.is_highlighted)}
                 </g>
             </g>
         }

@@ -4,7 +4,7 @@ use super::positions::Positions;
 use crate::ui::scheduler::MessagePath;
 use quorum_sim::{FlightId, SimTime};
 use quorum_view::stage::geometry::{LabelInterval, Trajectory};
-use quorum_view::stage::message_placement::labels_crowd;
+use quorum_view::stage::message_placement::are_labels_crowded;
 
 /// The stage area needed per message label, in square pixels. Messages beyond that density are drawn unlabelled.
 const AREA_PER_LABEL_PX2: f64 = 19_000.0;
@@ -48,10 +48,10 @@ impl LabelSchedule {
             let concurrent: Vec<(Trajectory, Option<LabelInterval>)> = concurrent.collect();
             let halfway = courses
                 .iter()
-                .filter(|it| it.1.at(sent.midpoint(ends)).is_some());
+                .filter(|it| it.1.position_at(sent.midpoint(ends)).is_some());
             decided[i] = Some(
                 if keeps_labels
-                    && !labels_crowd(
+                    && !are_labels_crowded(
                         layout,
                         halfway
                             .map(|it| it.1.label_size.0 * it.1.label_size.1)
@@ -85,8 +85,8 @@ impl LabelSchedule {
             sent_at: SimTime(from),
             arrives_at: SimTime(until),
             held_since: None,
-            start_point: course.at(from)?,
-            end_point: course.at(until)?,
+            start_point: course.position_at(from)?,
+            end_point: course.position_at(until)?,
             max_progress: 1.0,
         })
     }

@@ -250,13 +250,13 @@ impl MemberProps {
             .as_ref()
             .is_some_and(|v| v.value.is_stale_leader);
         let (role, tooltip) = match member.role {
-            _ if member.machine.paused => (member.note, None),
+            _ if member.machine.paused => (member.status_label, None),
             RoleView::Leader if self.is_stale_leader() => {
                 (tr!("value.stale-leader"), Some(tr!("word.stale-leader")))
             }
             RoleView::Leader if is_stale_leader => (tr!("role.leader"), None),
             RoleView::PreCandidate => (tr!("value.pre-candidate"), None),
-            _ => (member.note, None),
+            _ => (member.status_label, None),
         };
         let has_term = member.role != RoleView::Crashed && member.knows_term();
         let term = has_term.then(|| tr!("value.term", term = member.term));

@@ -10,8 +10,8 @@ use quorum_sim::SimTime;
 use quorum_view::commands::CommandTarget;
 use quorum_view::replication::display_width;
 use quorum_view::stage::geometry::{Point, Rect};
-use quorum_view::stage::message_placement::{RestingMessage, place_resting_messages};
-use quorum_view::{FlightView, MessageShape};
+use quorum_view::stage::message_placement::{StationaryMessage, place_stationary_messages};
+use quorum_view::{InFlightMessageView, MessageShape};
 use yew::prelude::*;
 
 /// The minimum height of a stage on which highlighted messages have their labels along the whole path.
@@ -37,7 +37,7 @@ impl MessageLayer {
             let size = label_size(flight, positions)?;
             Some((
                 flight.id,
-                self.while_playing(positions.message_path(flight)?, positions),
+                self.path_while_playing(positions.message_path(flight)?, positions),
                 size,
             ))
         });
@@ -63,17 +63,17 @@ impl MessageLayer {
             .filter_map(|it| message_props(it, props, positions))
             .collect();
         if let Some(now) = resting_at {
-            self.rest(&mut messages, now, props, positions, meters);
+            self.place_at_rest(&mut messages, now, props, positions, meters);
         }
         let messages = messages.into_iter().map(|mut it| {
             if resting_at.is_none() {
-                it.path = self.while_playing(it.path, positions);
+                it.path = self.path_while_playing(it.path, positions);
                 it.label_path = self.labels.label_path(it.message.id, &it.path);
             }
             // The user has to identify a held message.
             if it.is_selected
                 || it.path.held_since.is_some()
-                || resting_at.is_none() && is_subject(it.is_highlighted, positions)
+                || resting_at.is_none() && shows_highlight_label(it.is_highlighted, positions)
             {
                 it.label_path = Some(it.path);
             }
@@ -83,13 +83,13 @@ impl MessageLayer {
     }
 
     /// Returns `path`, unless the message stands still during playback. It then keeps clear of any meter that may appear.
-    fn while_playing(&self, path: MessagePath, positions: &Positions) -> MessagePath {
+    fn path_while_playing(&self, path: MessagePath, positions: &Positions) -> MessagePath {
         if !self.reduced_motion && path.held_since.is_none() {
             return path;
         }
         let mut resting =
             [self.resting_message(&path, path.held_since.unwrap_or(path.sent_at), None)];
-        place_resting_messages(
+        place_stationary_messages(
             &positions.member_layout,
             &positions.partition_layout,
             positions.partition_layout.reserved_areas(),
@@ -99,7 +99,7 @@ impl MessageLayer {
     }
 
     /// Gives each message of a paused run a free position, and its label if there is room.
-    fn rest(
+    fn place_at_rest(
         &self,
         messages: &mut [MessageProps],
         now: SimTime,
@@ -133,7 +133,7 @@ impl MessageLayer {
                 .foreground_areas(layout, &has_unapplied_write),
         ]
         .concat();
-        place_resting_messages(
+        place_stationary_messages(
             layout,
             &positions.partition_layout,
             &obstacles,
@@ -150,7 +150,7 @@ impl MessageLayer {
         path: &MessagePath,
         now: SimTime,
         label_size: Option<(f64, f64)>,
-    ) -> RestingMessage {
+    ) -> StationaryMessage {
         let point = |fraction| path.start_point.lerp(path.end_point, fraction);
         // A message that a partition line has stopped rests just before it, so that its side is unambiguous.
         let end = if path.max_progress < 1.0 {
@@ -159,7 +159,7 @@ impl MessageLayer {
             1.0
         };
         let at = point(path.progress(now, self.reduced_motion).min(end));
-        RestingMessage::new((path.start_point, point(end)), at, label_size)
+        StationaryMessage::new((path.start_point, point(end)), at, label_size)
     }
 }
 
@@ -171,25 +171,25 @@ fn fixed_at(path: MessagePath, at: Point) -> MessagePath {
     }
 }
 
-fn label_size(flight: &FlightView, positions: &Positions) -> Option<(f64, f64)> {
+fn label_size(flight: &InFlightMessageView, positions: &Positions) -> Option<(f64, f64)> {
     let metrics = positions.member_layout.member_metrics();
     (!flight.label.is_empty()).then(|| metrics.text_badge_size(display_width(&flight.label)))
 }
 
-fn is_drawn(flight: &FlightView, props: &StageProps) -> bool {
+fn is_drawn(flight: &InFlightMessageView, props: &StageProps) -> bool {
     // During a pause on a commit, messages sent at that instant would pile up on their sender.
     let is_at_sender = props.is_auto_paused && Some(flight.sent) == props.paused_at;
     !(is_at_sender || flight.label.is_empty() && props.has_fast_heartbeats)
 }
 
 /// Returns whether a lesson is about the message, and the stage has room for its label.
-fn is_subject(is_highlighted: bool, positions: &Positions) -> bool {
+fn shows_highlight_label(is_highlighted: bool, positions: &Positions) -> bool {
     is_highlighted && positions.member_layout.height >= MIN_LABELLED_HEIGHT_PX
 }
 
 /// Returns the props of a message on its whole path, without a label.
 fn message_props(
-    flight: &Shared<FlightView>,
+    flight: &Shared<InFlightMessageView>,
     props: &StageProps,
     positions: &Positions,
 ) -> Option<MessageProps> {
@@ -198,7 +198,7 @@ fn message_props(
     Some(MessageProps {
         path: positions.message_path(flight)?,
         message: flight.clone(),
-        is_selected: props.marks(CommandTarget::Message(flight.id)),
+        is_selected: props.is_shown_as_selected(CommandTarget::Message(flight.id)),
         is_highlighted,
         label_path: None,
         names: props.frame.names.clone(),
@@ -215,14 +215,14 @@ pub fn view_lost_messages(props: &StageProps, positions: &Positions, meters: Vec
         return Html::default();
     }
     let losses = props.frame.lost_messages.iter().filter_map(|loss| {
-        let path = positions.message_path(&loss.flight)?;
+        let path = positions.message_path(&loss.message)?;
         Some((loss, LostMessageProps::marker_placement(loss, &path)))
     });
     let (losses, markers): (Vec<_>, Vec<_>) = losses.unzip();
     let occupied = [positions.occupied_areas.clone(), meters].concat();
     let sides = positions
         .member_layout
-        .marker_sides_avoiding(&markers, occupied);
+        .marker_label_sides(&markers, occupied);
     let losses = losses.into_iter().zip(markers.iter().zip(sides));
     let losses = losses.map(|(loss, (marker, label_side))| {
         let cross = LostMessageProps {
@@ -230,7 +230,7 @@ pub fn view_lost_messages(props: &StageProps, positions: &Positions, meters: Vec
             position: marker.position,
             label_side,
         };
-        keyed_memo(loss.flight.id.0, cross)
+        keyed_memo(loss.message.id.0, cross)
     });
     losses.collect()
 }

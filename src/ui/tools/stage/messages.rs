@@ -11,13 +11,13 @@ use quorum_view::stage::geometry::{
     svg_translate,
 };
 use quorum_view::stage::message_placement::UNLABELLED_SIZE;
-use quorum_view::{FlightView, LossView, MessageShape, Names};
+use quorum_view::{InFlightMessageView, LostMessageView, MessageShape, Names};
 use yew::prelude::*;
 
 /// Props of a message in flight, drawn as a solid card (request), a hollow pill (reply) or a dot (no label).
 #[derive(PartialEq)]
 pub struct MessageProps {
-    pub message: Shared<FlightView>,
+    pub message: Shared<InFlightMessageView>,
     pub path: MessagePath,
     pub is_selected: bool,
     pub names: Shared<Names>,
@@ -37,7 +37,7 @@ fn label_width(label: &str) -> f64 {
     label.chars().count() as f64 * 6.7
 }
 
-fn color_style(flight: &FlightView) -> &'static str {
+fn color_style(flight: &InFlightMessageView) -> &'static str {
     flight.term.map_or("--term:var(--ink2)", term_style)
 }
 
@@ -74,7 +74,7 @@ impl Memo for MessageProps {
         );
         let (shape, corner) = match flight.shape {
             MessageShape::Request => ("request", 0.2),
-            MessageShape::Granted | MessageShape::Refused => ("reply", 0.5),
+            MessageShape::Success | MessageShape::Failure => ("reply", 0.5),
         };
         let held = flight.held_since.is_some();
         let selected = self.is_selected.then_some("selected");
@@ -119,7 +119,7 @@ impl Memo for MessageProps {
 /// Props of the labelled cross that marks where a message was lost.
 #[derive(PartialEq)]
 pub struct LostMessageProps {
-    pub loss: Shared<LossView>,
+    pub loss: Shared<LostMessageView>,
     pub position: Point,
     /// The side of the cross on which the label is drawn, or `None` if it fits on neither.
     pub label_side: Option<LabelSide>,
@@ -128,12 +128,12 @@ pub struct LostMessageProps {
 impl LostMessageProps {
     /// Returns the marker for a lost message: the position of its cross, the width of its label, and the label's
     /// preferred side (left or right, towards the sender).
-    pub fn marker_placement(loss: &LossView, path: &MessagePath) -> StageMarker {
+    pub fn marker_placement(loss: &LostMessageView, path: &MessagePath) -> StageMarker {
         let fraction =
             flight_fraction(path.sent_at.0, path.arrives_at.0, loss.at.0).min(path.max_progress);
         StageMarker {
             position: path.start_point.lerp(path.end_point, fraction),
-            label_width: label_width(&loss.flight.label),
+            label_width: label_width(&loss.message.label),
             side: if path.start_point.x <= path.end_point.x {
                 LabelSide::Left
             } else {
@@ -145,7 +145,7 @@ impl LostMessageProps {
 
 impl Memo for LostMessageProps {
     fn view(&self) -> Html {
-        let flight = &self.loss.flight;
+        let flight = &self.loss.message;
         let name = self.label_side.map(|side| {
             let (x, anchor) = match side {
                 LabelSide::Left => (-LABEL_OFFSET_PX, "end"),

@@ -120,7 +120,7 @@ pub struct StageProps {
     pub selection: Shared<Selection>,
     pub highlights: Shared<Highlights>,
     /// Whether the user may partition the network.
-    pub can_cut: bool,
+    pub can_partition: bool,
     pub(crate) can_select_links: bool,
     pub(crate) corners: StageCorners,
     pub(crate) shows_roles: bool,
@@ -163,13 +163,13 @@ impl StageProps {
     }
 
     /// Returns whether to mark `target` as selected.
-    fn marks(&self, target: CommandTarget) -> bool {
+    fn is_shown_as_selected(&self, target: CommandTarget) -> bool {
         self.card_target() == Some(target)
-            || self.marks_selection() && self.selection.target == target
+            || self.shows_selection() && self.selection.target == target
     }
 
     /// Returns whether the selection is marked even without a card, because shortcuts and the inspector act on it.
-    fn marks_selection(&self) -> bool {
+    fn shows_selection(&self) -> bool {
         self.corners == StageCorners::Buttons
     }
 
@@ -182,7 +182,7 @@ impl StageProps {
             .filter(|_| self.corners != StageCorners::Clients);
         clients.filter_map(|client| {
             let request = self.requests.iter().find(|it| it.client == client.id);
-            let has_program = client.busy || client.paused || client.load.is_some();
+            let has_program = client.busy || client.paused || client.requests_per_second.is_some();
             (request.is_some() || has_program).then_some((client, request))
         })
     }
@@ -273,7 +273,7 @@ fn frozen_props(player: &Player, size: (f64, f64)) -> StageProps {
         has_fast_heartbeats: false,
         paused_at: Some(player.frame().time),
         last_selected_member: NodeId(0),
-        can_cut: false,
+        can_partition: false,
         has_power_buttons: false,
         is_paused: false,
         fixed_size: Some(size),
@@ -313,7 +313,7 @@ fn base_props(player: &Player, policy: &Policy) -> StageProps {
         last_selected_member: player.selected_member(),
         selection: player.selection().clone(),
         highlights: player.highlights().clone(),
-        can_cut: player.permits(Permission::Partition),
+        can_partition: player.permits(Permission::Partition),
         can_select_links: policy.has_inspector_commands,
         corners: policy.corners,
         shows_roles: policy.shows_roles,

@@ -136,7 +136,7 @@ fn view_cross(at: Point) -> Html {
 /// Returns whether to omit a link's label because the reverse link has the same one. Of the two labels, the one nearer
 /// the diagram's centre is omitted, since the vote and acknowledgement counter is drawn there.
 fn should_omit_duplicate_label(positions: &Positions, link: &LinkView, all: &[&LinkView]) -> bool {
-    let is_twin = |other: &&LinkView| {
+    let is_reverse_link = |other: &&LinkView| {
         (other.to, other.from, &other.label) == (link.from, link.to, &link.label)
     };
     let is_inner = |(start, end): (Point, Point)| {
@@ -144,7 +144,7 @@ fn should_omit_duplicate_label(positions: &Positions, link: &LinkView, all: &[&L
         (end.x - start.x) * (centre.y - start.y) > (end.y - start.y) * (centre.x - start.x) + 1.0
     };
     let segment = || positions.link_segment(link.from, link.to, (0.0, 0.0));
-    all.iter().any(is_twin) && segment().is_some_and(is_inner)
+    all.iter().any(is_reverse_link) && segment().is_some_and(is_inner)
 }
 
 /// Renders a directed link's faults along its path: dashes and a cross if it is cut, a wave for delay, dots for loss, a
@@ -168,7 +168,7 @@ fn view_link_faults(
     };
     let held = |back: f64| across(end.moved(-x * back, -y * back), 7.0);
     let middle = start.lerp(end, DEFAULT_CUT_FRACTION);
-    let is_cut = link.cut || link.refused;
+    let is_cut = link.cut || link.is_tls_rejected;
     // The arrow ends where messages stop. At the far end of a cut link, a ring around the member would hide it.
     let tip = if is_cut {
         middle.moved(-x * 8.0, -y * 8.0)

@@ -10,7 +10,7 @@ use quorum_view::replication::display_width;
 use quorum_view::stage::geometry::{LabelPlace, Point, Rect, distance_to_segment, message_path};
 use quorum_view::stage::partition_areas::{self, ClientCardSize};
 use quorum_view::stage::partition_lines::{self, Cut};
-use quorum_view::{FlightView, LinkView};
+use quorum_view::{InFlightMessageView, LinkView};
 use std::ops::Deref;
 use std::rc::Rc;
 
@@ -171,7 +171,7 @@ impl Positions {
     }
 
     /// Returns the path of a message from its sender to its receiver, with room for its label at both ends.
-    pub fn message_path(&self, flight: &FlightView) -> Option<MessagePath> {
+    pub fn message_path(&self, flight: &InFlightMessageView) -> Option<MessagePath> {
         let layout = &self.member_layout;
         let card = layout
             .member_metrics()
@@ -181,7 +181,8 @@ impl Positions {
         let (start, end) = (beyond_names(start, full_end), beyond_names(full_end, start));
         let ends = (flight.from, flight.to);
         let mut links = self.faulty_links.iter();
-        let is_cut = links.any(|link| (link.cut || link.refused) && (link.from, link.to) == ends);
+        let is_cut =
+            links.any(|link| (link.cut || link.is_tls_rejected) && (link.from, link.to) == ends);
         // On a cut link, use the full length: the partition line may lie past the name label where messages usually
         // end.
         let end = if is_cut { full_end } else { end };
@@ -210,7 +211,7 @@ impl Positions {
     }
 
     /// Returns the link nearest to `point`, if it is less than `reach` pixels away.
-    pub fn link_at(&self, point: Point, reach: f64) -> Option<CommandTarget> {
+    pub fn link_at(&self, point: Point, hit_radius: f64) -> Option<CommandTarget> {
         let members = &self.member_layout.members;
         let pairs = members.iter().enumerate().flat_map(|(i, a)| {
             let others = members[i + 1..].iter();
@@ -228,7 +229,7 @@ impl Positions {
             let end = self.member_layout.member(*member)?.position;
             Some((*client, Address::Member(*member), *at, end))
         });
-        let mut best = (reach, None);
+        let mut best = (hit_radius, None);
         for (from, to, start, end) in pairs.chain(wires) {
             let distance = distance_to_segment(point, start, end);
             if distance < best.0 {
@@ -242,7 +243,7 @@ impl Positions {
     pub fn selection_anchor_circle(
         &self,
         target: CommandTarget,
-        flights: &[Shared<FlightView>],
+        flights: &[Shared<InFlightMessageView>],
     ) -> Option<(Point, f64)> {
         match target {
             CommandTarget::Network => None,

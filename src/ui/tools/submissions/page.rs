@@ -10,7 +10,9 @@ use yew::prelude::*;
 pub fn view(state: &State) -> Html {
     let is_empty = state.tables.is_empty();
     let tables = state.tables.iter().enumerate().map(|(index, table)| {
-        let copied = state.table_copy_result.filter(|(which, _)| *which == index);
+        let copied = state
+            .table_copy_result
+            .filter(|(table_index, _)| *table_index == index);
         let copied = copied.map(|(_, copied)| copied);
         view_table(index, table, copied, state.last_played_cell)
     });

@@ -5,7 +5,7 @@ use crate::ui::browser::copy_field;
 use crate::ui::components::{copy_status_text, on_click};
 use crate::ui::player::dispatcher;
 use quorum_homework_view::{Cell, Column, GradeTable, StudentRow, TaskGrade, to_tsv};
-use quorum_view::Wording;
+use quorum_view::ToLocalizedString;
 use quorum_words::tr;
 use yew::prelude::*;
 
@@ -20,7 +20,7 @@ pub fn view_table(
     let on_copy = dispatcher().reform(move |_: MouseEvent| {
         Message::TableCopied(number, copy_field(&format!("#proofs-cells-{number}")))
     });
-    let has_other = table.rows.iter().any(|row| !row.other.is_empty());
+    let has_other = table.rows.iter().any(|row| !row.other_text.is_empty());
     let total = table.student_count();
     let columns = table.columns.iter().enumerate().map(|(index, column)| {
         html! {
@@ -38,7 +38,7 @@ pub fn view_table(
             <tr>
                 {view_student_header(row)}
                 {for cells}
-                if has_other { <td data-title={tr!("proofs.other")}>{for row.other.iter().map(|text| view_explanation(text))}</td> }
+                if has_other { <td data-title={tr!("proofs.other")}>{for row.other_text.iter().map(|text| view_explanation(text))}</td> }
             </tr>
         }
     });
@@ -87,7 +87,7 @@ fn view_cell(
     let label = tr!("proofs.play-of", who = row.name, task = column.title);
     html! {
         <td data-title={column.title.clone()}>
-            if column.has_task && cell.is_known {
+            if column.has_task && cell.has_graded_submission {
                 <div class="proof-verdict">
                     {view_grade(cell)}
                     if let Some((_, TaskGrade::Graded(..))) = cell.run {
@@ -110,8 +110,8 @@ pub(super) fn view_grade(cell: &Cell) -> Html {
     match &cell.run {
         Some((_, TaskGrade::Graded(grade, _))) => html! {
             <span>
-                <b class={grade.is_reached.then_some("reached")}>{cell.grade_label()}</b>
-                <small>{tr!("proofs.in-actions", n = grade.actions)}</small>
+                <b class={grade.is_solved.then_some("reached")}>{cell.grade_label()}</b>
+                <small>{tr!("proofs.in-actions", n = grade.action_count)}</small>
             </span>
         },
         Some(_) => html! { <b class="unclear">{cell.grade_label()}</b> },
@@ -122,7 +122,7 @@ pub(super) fn view_grade(cell: &Cell) -> Html {
 /// Renders the student's written explanation, or a note if the lesson step requires one and it is missing.
 pub(super) fn view_student_explanation(column: &Column, cell: &Cell) -> Html {
     match &cell.explanation[..] {
-        "" if column.question.is_some() && cell.is_known => {
+        "" if column.question.is_some() && cell.has_graded_submission => {
             html! { <small>{tr!("proofs.not-explained")}</small> }
         }
         "" => Html::default(),

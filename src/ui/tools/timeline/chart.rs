@@ -50,10 +50,10 @@ pub fn TimelineChart(props: &TimelineChartProps) -> Html {
     let timeline = &*props.timeline;
     let (window, width) = (timeline.window, timeline.width);
     let milliseconds = |time: SimTime| (time.0 / 1_000).to_string();
-    let zoom = |notches, name: &'static str, sign: &'static str| {
+    let zoom = |notches, name: &'static str, symbol: &'static str| {
         html! {
             <button type="button" class="btn ghost icon" aria-label={name} title={name}
-                onclick={on_click(Message::ZoomBySteps(notches))}>{sign}</button>
+                onclick={on_click(Message::ZoomBySteps(notches))}>{symbol}</button>
         }
     };
     let label = |(x, text): &(u32, String)| {
@@ -64,7 +64,7 @@ pub fn TimelineChart(props: &TimelineChartProps) -> Html {
     let status = props.status_message.as_ref();
     let is_long = !props.is_over_request && status.is_some_and(|status| status.contains(". "));
     html! {
-        <section class={classes!("timeline", timeline.has_marks.then_some("with-marks"), layout.is_compact().then_some("low"))}
+        <section class={classes!("timeline", timeline.has_request_marks.then_some("with-marks"), layout.is_compact().then_some("low"))}
             style={format!("--lanes:{}", timeline.lanes.len())} aria-label={tr!("time.label")} dir="ltr">
             <div class="tl-bar">
                 <p class={classes!("tl-told", is_long.then_some("long"))} role="status" data-testid="time-told">{props.status_message.clone()}</p>
@@ -73,7 +73,7 @@ pub fn TimelineChart(props: &TimelineChartProps) -> Html {
                         if let Some(text) = &props.outage_summary {
                             <p class="tl-outages" data-testid="outages">{text.clone()}</p>
                         }
-                        if timeline.has_marks {
+                        if timeline.has_request_marks {
                             {view_legend(timeline, &props.retried_marks)}
                         } else {
                             <p class="tl-told faint">{props.playhead_description.clone()}</p>
@@ -84,7 +84,7 @@ pub fn TimelineChart(props: &TimelineChartProps) -> Html {
                 {zoom(2, tr!("time.zoom-in"), "+")}
                 {zoom(-99, tr!("time.zoom-all"), "↔")}
             </div>
-            if timeline.has_marks { {view_latency_axis(layout)} }
+            if timeline.has_request_marks { {view_latency_axis(layout)} }
             {view_lane_names(timeline, &props.names, layout)}
             <div class={classes!("tl-area", props.is_over_request.then_some("points"))} ref={&area} role="slider" tabindex="0"
                 aria-label={tr!("time.playhead-label")} aria-valuemin="0"
@@ -93,7 +93,7 @@ pub fn TimelineChart(props: &TimelineChartProps) -> Html {
                 {memo(TimelineSvgProps { timeline: props.timeline.clone(), retried_marks: props.retried_marks.clone(), height: props.height })}
                 {for timeline.outages.iter().filter(|outage| !outage.label.is_empty()).map(view_outage_label)}
                 if let Some(mark) = props.selected_mark {
-                    <i class="tl-selected" style={format!("left:{}px;top:{}px", mark.x, layout.latency_to_y(mark.height))} />
+                    <i class="tl-selected" style={format!("left:{}px;top:{}px", mark.x, layout.latency_to_y(mark.latency_bucket))} />
                 }
                 {view_animated("div", "tl-rest", MotionKind::BranchEnd(window, width), Html::default())}
                 {view_animated("div", "tl-future", MotionKind::Playhead(window, width), Html::default())}
@@ -144,8 +144,8 @@ fn tooltip_style(x: u32, width: u32) -> String {
 
 /// Returns the branches of the run's history to draw: the latest `MAX_BRANCHES_SHOWN`, and always the current one.
 fn visible_branches(branches: &[BranchView]) -> impl Iterator<Item = &BranchView> {
-    let left_out = branches.len().saturating_sub(MAX_BRANCHES_SHOWN);
-    let (early, late) = branches.split_at(left_out);
+    let omitted_count = branches.len().saturating_sub(MAX_BRANCHES_SHOWN);
+    let (early, late) = branches.split_at(omitted_count);
     early.iter().filter(|branch| branch.current).chain(late)
 }
 

@@ -25,7 +25,7 @@ pub struct VerticalLayout {
 impl VerticalLayout {
     /// Computes the layout of a timeline chart that is `height` pixels tall.
     pub fn new(height: u32, timeline: &TimelineView) -> VerticalLayout {
-        if !timeline.has_marks {
+        if !timeline.has_request_marks {
             return VerticalLayout {
                 marks_y_range: None,
                 lanes_y_range: (0, height),
@@ -87,8 +87,8 @@ mod tests {
             member: NodeId(1),
             bars: Vec::new(),
         };
-        let timeline = |has_marks: bool, members: usize| TimelineView {
-            has_marks,
+        let timeline = |has_request_marks: bool, members: usize| TimelineView {
+            has_request_marks,
             lanes: vec![lane.clone(); members],
             ..TimelineView::default()
         };

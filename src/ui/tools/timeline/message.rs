@@ -15,7 +15,7 @@ pub enum Message {
     /// Selects the kind of event that the step buttons jump to, or sentences for `None`.
     SetStepFilter(Option<StepFilter>),
     /// Moves the playhead to the next (`true`) or previous sentence of the status line, or failing that, message.
-    StepSentence(bool),
+    StepStatusLine(bool),
     /// Selects the next (`true`) or previous (`false`) request that is marked on the timeline.
     SelectAdjacentRequest(bool),
     SeekToStart,

@@ -75,7 +75,12 @@ pub fn view_marks(
     let paths = LEGEND_ENTRIES.map(|(symbol, class, _)| {
         let mut path = String::new();
         for (mark, _) in marks_with_symbols(timeline, retried).filter(|(_, s)| *s == symbol) {
-            push_symbol(&mut path, symbol, mark.x, layout.latency_to_y(mark.height));
+            push_symbol(
+                &mut path,
+                symbol,
+                mark.x,
+                layout.latency_to_y(mark.latency_bucket),
+            );
         }
         html! { if !path.is_empty() { <path {class} d={path} /> } }
     });

@@ -89,7 +89,7 @@ impl Tool for State {
             Message::Slower => player.playback.set_speed(player.playback.speed.slower()),
             Message::Faster => player.playback.set_speed(player.playback.speed.faster()),
             Message::Step(filter, forward) => self.step_to(Some(filter), forward, player),
-            Message::StepSentence(forward) => self.step_to(None, forward, player),
+            Message::StepStatusLine(forward) => self.step_to(None, forward, player),
             Message::StepWithCurrentFilter(forward) => {
                 self.step_to(self.step_filter, forward, player)
             }
@@ -107,12 +107,12 @@ impl Tool for State {
                 player.status = None;
             }
             Message::SeekByTenthOfWindow(forward) => {
-                let by = self.window(player).span_us / 10;
+                let step_us = self.window(player).span_us / 10;
                 let now = player.scene().position().time;
                 let target = if forward {
-                    now.after(by)
+                    now.after(step_us)
                 } else {
-                    SimTime(now.0.saturating_sub(by))
+                    SimTime(now.0.saturating_sub(step_us))
                 };
                 player.scene_mut().seek(target);
                 player.status = None;
@@ -314,17 +314,17 @@ impl State {
         if forward {
             self.fork_if_just_undone(player);
         }
-        let by_sentence =
+        let by_status_line =
             filter.is_none() && player.incident.is_none() && suits_sentence_steps(&player.session);
-        let found = if by_sentence {
-            player.step_sentence(forward)
+        let found = if by_status_line {
+            player.step_status_line(forward)
         } else {
             player
                 .scene_mut()
                 .step(filter.unwrap_or(StepFilter::Message), forward)
         };
         // The status line reports that no sentence follows.
-        let is_reported = by_sentence && forward;
+        let is_reported = by_status_line && forward;
         player.status = (!found && !is_reported).then(|| tr!("time.nowhere").to_owned());
     }
 

@@ -44,7 +44,7 @@ impl Memo for TimelineSvgProps {
             <svg viewBox={format!("0 0 {} {height}", timeline.width)} preserveAspectRatio="none"
                 aria-hidden="true" data-testid="timeline">
                 {for paths}
-                if timeline.has_marks {
+                if timeline.has_request_marks {
                     <path class="tl-lines" d={grid_lines_path(layout, timeline.width)} />
                     {view_marks(timeline, &self.retried_marks, layout)}
                 }

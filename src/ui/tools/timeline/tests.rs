@@ -310,7 +310,7 @@ fn run_workload(page: &mut Fixture) {
 fn first_mark(page: &Fixture) -> (Point, OperationId) {
     let timeline = &page.state.timeline;
     let mark = timeline.requests[0];
-    let y = VerticalLayout::new(page.state.height, timeline).latency_to_y(mark.height);
+    let y = VerticalLayout::new(page.state.height, timeline).latency_to_y(mark.latency_bucket);
     let id = timeline.request_for_mark(page.player.session.summary(), mark);
     (Point::new(mark.x.into(), y.into()), id.unwrap())
 }

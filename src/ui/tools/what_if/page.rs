@@ -14,7 +14,7 @@ pub fn view(state: &State) -> Html {
     let what_if = state.comparison.as_ref();
     let report = what_if.map(|what_if| what_if.report()).unwrap_or_default();
     let is_running = state.is_comparing();
-    let (done, total) = report.runs;
+    let (done, total) = report.seed_progress;
     let changes = report.changes.iter();
     let changes = changes.map(|change| html! { <li>{change.clone()}</li> });
     html! {
@@ -36,7 +36,7 @@ pub fn view(state: &State) -> Html {
             </div>
             if let Some(safety) = what_if.and_then(|what_if| what_if.no_violation_text()) { <p data-testid="what-if-safety">{safety}</p> }
             if !report.rows.is_empty() { {view_table(&report)} }
-            {for report.executed.iter().chain(&report.rejected).chain(&report.delayed).map(|remark| html! { <p class="small">{remark.clone()}</p> })}
+            {for report.indeterminate_writes_note.iter().chain(&report.rejected).chain(&report.delay_note).map(|remark| html! { <p class="small">{remark.clone()}</p> })}
             if is_running {
                 <div class="row">
                     <progress max={total.to_string()} value={done.to_string()}
@@ -64,7 +64,7 @@ fn view_violation(violated: &ViolationReport) -> Html {
         let comma = if index > 0 { ", " } else { " " };
         let message = Message::GoToViolation(target.moment);
         let link = button("moment", target.text.clone(), message);
-        html! { <>{comma}{target.name}{" "}{link}</> }
+        html! { <>{comma}{target.label}{" "}{link}</> }
     });
     violation_item(&violated.title, links.collect(), violated.description)
 }
@@ -84,10 +84,10 @@ fn view_link(state: &State) -> Html {
 }
 
 fn view_table(report: &ComparisonReport) -> Html {
-    let (done, _) = report.runs;
+    let (done, _) = report.seed_progress;
     // Safety violations are listed above the table.
     let rows = report.rows.iter();
-    let rows = rows.filter(|row| row.metric != Metric::Violated).map(|row| {
+    let rows = rows.filter(|row| row.metric != Metric::Violations).map(|row| {
         let values = row.formatted.iter();
         let values = values.map(|text| html! { <td class="num">{text.clone()}</td> });
         html! {

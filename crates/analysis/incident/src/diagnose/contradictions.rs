@@ -9,35 +9,40 @@ use crate::log_event::{LogEvent, Record};
 use crate::stamp::{SECOND, Timestamp};
 
 /// Withdraws the contradicted claims in `found`. Returns a line that contradicts one of them.
-pub fn withdraw(evidence: &IndexedLogs<'_>, found: &mut Vec<Finding>) -> Option<LineRef> {
+pub fn withdraw_contradicted(
+    evidence: &IndexedLogs<'_>,
+    found: &mut Vec<Finding>,
+) -> Option<LineRef> {
     let mut contradiction = None;
     found.retain_mut(|finding| {
         // A leader notices the loss of its quorum within two election timeouts.
         let delay = 2 * evidence.election_timeout_us + SECOND;
         let mut leaderships = evidence.leaderships.iter();
-        let (led, from, to) = match finding.change {
+        let (leadership, from, to) = match finding.leader_change {
             Some(change) if !change.graceful => {
-                let led = leaderships.rfind(|led| led.from < change.at);
+                let leadership = leaderships.rfind(|leadership| leadership.from < change.at);
                 (
-                    led,
+                    leadership,
                     change.at - change.leaderless_us.max(0) + delay,
                     change.at,
                 )
             }
             None if finding.kind == QuorumLost => {
                 let (from, to) = (finding.from + delay, finding.until.unwrap_or(evidence.to));
-                let led = leaderships.rfind(|led| led.from <= finding.from);
-                (led.filter(|_| from < to), from, to)
+                let leadership = leaderships.rfind(|leadership| leadership.from <= finding.from);
+                (leadership.filter(|_| from < to), from, to)
             }
             _ => return true,
         };
-        if let Some(line) = led.and_then(|led| kept_term_line(evidence, led, from)) {
-            (contradiction, finding.change) = (Some(line.into()), None);
+        if let Some(line) =
+            leadership.and_then(|leadership| kept_term_line(evidence, leadership, from))
+        {
+            (contradiction, finding.leader_change) = (Some(line.into()), None);
             return !matches!(finding.kind, QuorumLost | LeaderLost | Paused);
         }
         let mut members = evidence.member_indices();
         let commit = members.find_map(|member| commit_line(evidence, member, from, to - SECOND));
-        if let (Some(_), Some(change)) = (commit, &mut finding.change) {
+        if let (Some(_), Some(change)) = (commit, &mut finding.leader_change) {
             change.leaderless_us = LeaderChange::UNKNOWN_GAP;
         }
         contradiction = commit.map(LineRef::from).or(contradiction);
@@ -49,36 +54,45 @@ pub fn withdraw(evidence: &IndexedLogs<'_>, found: &mut Vec<Finding>) -> Option<
 /// Returns a line which shows that the term of `led` was still current at `at`, or had never been.
 fn kept_term_line<'a>(
     evidence: &IndexedLogs<'a>,
-    led: &Leadership<'a>,
+    leadership: &Leadership<'a>,
     at: Timestamp,
 ) -> Option<&'a Record> {
-    use LogEvent::{Becomes, Follows, IsBehind, StepsDown};
+    use LogEvent::{HigherTermSeen, LeaderChanged, RoleChanged, StepsDown};
     // An earlier term that is current afterwards shows that `led` was elected on a copy of the data.
-    let next = evidence.leaderships.iter().find(|it| it.from > led.from);
-    let lower = next.filter(|next| (1..led.term).contains(&next.term) && !next.is_election_logged);
+    let next = evidence
+        .leaderships
+        .iter()
+        .find(|it| it.from > leadership.from);
+    let lower =
+        next.filter(|next| (1..leadership.term).contains(&next.term) && !next.is_election_logged);
     // A member without a leader finds this one. A member that changes its leader may be reading delayed messages.
-    let (leader, before, term) = (evidence.logs[led.leader].id, 0, led.term);
+    let (leader, previous_leader, term) = (evidence.logs[leadership.leader].id, 0, leadership.term);
     let later = |member| evidence.lines_between(member, at, at + 60 * SECOND);
     let mut later = evidence.member_indices().flat_map(later);
     let followed = later.find(|line| {
         line.event
-            == Follows {
+            == LeaderChanged {
                 leader,
-                before,
+                previous_leader,
                 term,
             }
     });
     // The leader goes on committing, with no change of role. A paused leader logs that change as soon as it resumes.
-    let commit = commit_line(evidence, led.leader, at, evidence.to).filter(|commit| {
-        let mut since = evidence.lines_between(led.leader, led.from + SECOND, commit.at + SECOND);
+    let commit = commit_line(evidence, leadership.leader, at, evidence.to).filter(|commit| {
+        let mut since = evidence.lines_between(
+            leadership.leader,
+            leadership.from + SECOND,
+            commit.at + SECOND,
+        );
         let is_change = |it| {
             matches!(
                 it,
-                Becomes(..) | StepsDown | Follows { .. } | IsBehind { .. }
+                RoleChanged(..) | StepsDown | LeaderChanged { .. } | HigherTermSeen { .. }
             )
         };
-        let process = evidence.process_at(led.leader, commit.at);
-        process.is_some_and(|it| it.first().at <= led.from) && !since.any(|it| is_change(it.event))
+        let process = evidence.process_at(leadership.leader, commit.at);
+        process.is_some_and(|it| it.first().at <= leadership.from)
+            && !since.any(|it| is_change(it.event))
     });
     lower.map(|next| next.evidence_line).or(followed).or(commit)
 }
@@ -97,5 +111,7 @@ fn commit_line<'a>(
             .is_some_and(|it| !it.is_starting_at(at))
     };
     let mut lines = evidence.lines_between(member, from, to);
-    lines.find(|line| matches!(line.event, LogEvent::Commits | LogEvent::Ready) && is_up(line.at))
+    lines.find(|line| {
+        matches!(line.event, LogEvent::EntryApplied | LogEvent::Ready) && is_up(line.at)
+    })
 }

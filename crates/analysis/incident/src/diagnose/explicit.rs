@@ -13,8 +13,11 @@ pub fn find_logged(evidence: &IndexedLogs<'_>) -> Vec<Finding> {
     let episodes = evidence.merged_episodes(is_explicit).into_iter();
     let findings = episodes.filter_map(|episode| to_finding(evidence, &episode));
     let mut found: Vec<Finding> = findings.collect();
-    found.extend(find_id_or_clock_mismatch(evidence, Symptom::Foreign));
-    found.extend(find_id_or_clock_mismatch(evidence, Symptom::Ahead));
+    found.extend(find_id_or_clock_mismatch(
+        evidence,
+        Symptom::ClusterIdMismatch,
+    ));
+    found.extend(find_id_or_clock_mismatch(evidence, Symptom::ClockAhead));
     found
 }
 
@@ -23,7 +26,7 @@ pub fn find_forced_new_clusters(evidence: &IndexedLogs<'_>) -> Vec<Finding> {
     let mut found = Vec::new();
     for (member, processes) in evidence.processes.iter().enumerate() {
         for process in processes {
-            let Some(line) = process.forced_line() else {
+            let Some(line) = process.force_new_cluster_line() else {
                 continue;
             };
             let mut finding = Finding::new(FindingKind::ClusterStarted, vec![member], line.at);
@@ -33,7 +36,7 @@ pub fn find_forced_new_clusters(evidence: &IndexedLogs<'_>) -> Vec<Finding> {
             let end = process.ready_at().unwrap_or(process.last().at);
             for line in evidence.lines_between(member, line.at, end) {
                 let (peer, _) = peer_and_duration(line);
-                if line.event == LogEvent::from_symptom(Symptom::Removed, peer, 0)
+                if line.event == LogEvent::from_symptom(Symptom::MemberRemoved, peer, 0)
                     && voters.is_none_or(|voters| voters.contains(&peer))
                 {
                     finding.members.extend(evidence.member_index(peer));
@@ -49,13 +52,15 @@ pub fn find_forced_new_clusters(evidence: &IndexedLogs<'_>) -> Vec<Finding> {
 /// Returns the peer ID and the duration (in microseconds) that a logged warning mentions. Each is 0 if absent.
 fn peer_and_duration(line: &Record) -> (u64, i64) {
     match line.event {
-        LogEvent::Tells { peer, us, .. } => (peer, us),
+        LogEvent::SymptomReported {
+            peer, duration_us, ..
+        } => (peer, duration_us),
         _ => (0, 0),
     }
 }
 
 fn to_finding(evidence: &IndexedLogs<'_>, episode: &Episode<'_>) -> Option<Finding> {
-    use LogEvent::{Commits, GotStore, Ready, ReceivesSnapshot};
+    use LogEvent::{EntryApplied, Ready, SnapshotReceiveStarted, SnapshotReceived};
     let (id, duration) = peer_and_duration(episode.lines[0]);
     let (by, last) = (episode.observers[0], episode.last_seen);
     let ended = episode.recovery_line.map(|end| end.at);
@@ -64,7 +69,7 @@ fn to_finding(evidence: &IndexedLogs<'_>, episode: &Episode<'_>) -> Option<Findi
     let named = || evidence.member_indices().filter(is_named);
     let new = |kind, members| Finding::from_episode(kind, members, episode);
     Some(match episode.symptom {
-        Symptom::Full => {
+        Symptom::NoSpace => {
             let member = evidence.member_index(id).unwrap_or(by);
             let full = new(FindingKind::NoSpace, vec![member]);
             // etcd repeats the quota error for as long as clients write. Since 3.6, it doesn't log alarms.
@@ -80,22 +85,27 @@ fn to_finding(evidence: &IndexedLogs<'_>, episode: &Episode<'_>) -> Option<Findi
         }
         // etcd names no member if it can't tell whose data is corrupt.
         Symptom::Corrupt => new(FindingKind::Corrupt, named().collect()).with_end(ended, None),
-        Symptom::Refused { host, why } => {
+        Symptom::TlsRejected { host, error: why } => {
             let text = |id| evidence.metadata.texts.get(id).to_owned();
             let (address, error) = (text(host), text(why));
-            let kind = FindingKind::Certificate { address, error };
+            let kind = FindingKind::TlsRejected { address, error };
             new(kind, episode.observers.clone()).with_end(Some(last), None)
         }
-        Symptom::Stalled => {
-            let (longest, count) = (0, episode.lines.len() as u32);
-            let mut finding = new(FindingKind::SlowRequests { longest, count }, vec![by]);
+        Symptom::RequestTimeouts => {
+            let (longest_us, count) = (0, episode.lines.len() as u32);
+            let mut finding = new(FindingKind::SlowRequests { longest_us, count }, vec![by]);
             let start = evidence.process_at(by, last).map(|it| it.first().at);
             let mut earlier = evidence.lines_between(by, start.unwrap_or(last), last);
-            let is_step = |it| matches!(it, ReceivesSnapshot { .. } | GotStore { .. } | Ready);
-            let transfer = earlier.rfind(|line| is_step(line.event) || line.event == Commits);
-            if let Some(ReceivesSnapshot { peer }) = transfer.map(|line| line.event) {
+            let is_step = |it| {
+                matches!(
+                    it,
+                    SnapshotReceiveStarted { .. } | SnapshotReceived { .. } | Ready
+                )
+            };
+            let transfer = earlier.rfind(|line| is_step(line.event) || line.event == EntryApplied);
+            if let Some(SnapshotReceiveStarted { peer }) = transfer.map(|line| line.event) {
                 let (from, entries) = (evidence.member_index(peer), 0);
-                finding.caught_up = Some(SnapshotCatchUp { from, entries });
+                finding.snapshot_catch_up = Some(SnapshotCatchUp { from, entries });
                 finding = finding.with_lines(transfer);
             }
             finding
@@ -112,7 +122,7 @@ fn to_finding(evidence: &IndexedLogs<'_>, episode: &Episode<'_>) -> Option<Findi
         Symptom::MemberAdded => {
             new(FindingKind::Added, vec![episode.subject_member?]).with_end(None, None)
         }
-        Symptom::Removed => {
+        Symptom::MemberRemoved => {
             new(FindingKind::Removed, vec![episode.subject_member?]).with_end(None, None)
         }
         _ => return None,
@@ -146,7 +156,7 @@ fn find_id_or_clock_mismatch(evidence: &IndexedLogs<'_>, symptom: Symptom) -> Ve
         let new = |kind| Finding::from_episode(kind, members, episode);
         match (same, symptom) {
             (Some(known), _) => known.lines.push(episode.lines[0].into()),
-            (None, Symptom::Foreign) => found.push(new(FindingKind::ClusterIdMismatch)),
+            (None, Symptom::ClusterIdMismatch) => found.push(new(FindingKind::ClusterIdMismatch)),
             (None, _) => found.push(new(FindingKind::ClockSkew { by }).with_end(None, None)),
         }
     }

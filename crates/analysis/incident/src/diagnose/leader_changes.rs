@@ -73,9 +73,9 @@ impl LeaderLoss<'_> {
         let is_out = cause.kind.is_member_outage() || self.old_leadership.step_down_line.is_some();
         let since = since.filter(|since| self.was_certainly_leaderless(*since, is_out));
         let gap = since.map(|since| (self.gap_ended_at - since).max(0));
-        cause.change = Some(LeaderChange {
-            before: self.old_leadership.leader,
-            next: self.next_leadership.map(|next| next.leader),
+        cause.leader_change = Some(LeaderChange {
+            old_leader: self.old_leadership.leader,
+            new_leader: self.next_leadership.map(|next| next.leader),
             at: self.gap_ended_at,
             leaderless_us: gap.unwrap_or(LeaderChange::UNKNOWN_GAP),
             graceful: false,
@@ -99,7 +99,7 @@ impl LeaderLoss<'_> {
         let from = self.gap_ended_at - evidence.election_timeout_us - SECOND;
         let lines = |member: usize| evidence.lines_between(member, from, self.gap_ended_at);
         let is_transfer = |line: &&Record| match line.event {
-            LogEvent::HandsOver { term, .. } | LogEvent::TakesOver { term, .. } => {
+            LogEvent::TransferStarted { term, .. } | LogEvent::TimeoutNowReceived { term, .. } => {
                 term + 1 >= next.term
             }
             _ => false,
@@ -108,7 +108,7 @@ impl LeaderLoss<'_> {
         // A leader that receives a stop signal transfers leadership before it exits.
         let at = first.at;
         let mut before = evidence.lines_between(leader, at - 5 * SECOND, at + SECOND / 10);
-        let has_signal = before.any(|line| matches!(line.event, LogEvent::ToldToStop(_)));
+        let has_signal = before.any(|line| matches!(line.event, LogEvent::ShutdownSignal(_)));
         let stop = found.iter().position(|stop| {
             let is_stop = matches!(stop.kind, FindingKind::Stopped { .. });
             let is_soon = (0..10 * SECOND).contains(&(stop.from - at));
@@ -123,7 +123,7 @@ impl LeaderLoss<'_> {
         };
         let cause = stop.map_or_else(moved, |stop| found.remove(stop));
         let mut finding = self.attach_to(cause.with_lines([first]), Some(at));
-        finding.change.as_mut()?.graceful = true;
+        finding.leader_change.as_mut()?.graceful = true;
         Some(finding)
     }
 
@@ -131,21 +131,21 @@ impl LeaderLoss<'_> {
     /// finding from `found`, and returns it with the leader change added.
     fn explain_by_finding(&self, found: &mut Vec<Finding>) -> Option<Finding> {
         let (old, election) = (self.old_leadership, self.evidence.election_timeout_us);
-        let heard = old.last_contact.unwrap_or(self.gap_ended_at);
+        let last_contact = old.last_contact.unwrap_or(self.gap_ended_at);
         // The followers last heard from the leader within `window`. A member that only learned of the next leader
         // doesn't know when.
         let is_seen = old.last_contact.is_some()
             && self
                 .next_leadership
                 .is_none_or(|next| next.is_election_logged);
-        let first = is_seen.then_some(heard - election - SECOND / 2);
+        let first = is_seen.then_some(last_contact - election - SECOND / 2);
         let last = old.step_down_line.map(|line| line.at + SECOND);
         let window = first.unwrap_or(old.from)..=last.unwrap_or(self.gap_ended_at);
         let is_lost = self.next_leadership.is_some() || old.last_contact.is_some();
         let explains = |cause: &Finding| match &cause.kind {
-            _ if !cause.members.contains(&old.leader) || cause.change.is_some() => false,
+            _ if !cause.members.contains(&old.leader) || cause.leader_change.is_some() => false,
             kind if kind.is_slow_member() => {
-                is_lost && cause.overlaps(heard - election, heard + election)
+                is_lost && cause.overlaps(last_contact - election, last_contact + election)
             }
             FindingKind::Paused if !is_lost => false,
             kind if !kind.is_member_outage() => false,
@@ -164,10 +164,10 @@ impl LeaderLoss<'_> {
             .is_some_and(|next| next.term == old.term + 1);
         // The leaderless period starts with its cause, or at the last contact with the leader.
         let since = match &cause.kind {
-            kind if kind.is_slow_member() => Some(cause.from.max(heard)),
+            kind if kind.is_slow_member() => Some(cause.from.max(last_contact)),
             FindingKind::Partitioned { .. } if is_seen => {
-                cause.from_latest = cause.from_latest.min(heard);
-                cause.from = cause.from.min(heard);
+                cause.from_latest = cause.from_latest.min(last_contact);
+                cause.from = cause.from.min(last_contact);
                 Some(cause.from_latest)
             }
             // A vague start time is usable only if there can't have been another leader in between.
@@ -181,29 +181,29 @@ impl LeaderLoss<'_> {
     fn infer_cause(&self) -> Option<Finding> {
         let (evidence, old) = (self.evidence, self.old_leadership);
         // A follower that rejects its own leader's vote requests must have been paused, and missed what happened.
-        let mut ignored = evidence.episodes_of(Symptom::Ignored);
+        let mut ignored = evidence.episodes_of(Symptom::VoteRequestIgnored);
         let tenure = old.from..=self.gap_ended_at;
-        let woken = ignored
+        let resumed = ignored
             .find(|votes| votes.subject_member == Some(old.leader) && tenure.contains(&votes.from));
-        let woken = woken.filter(|_| old.step_down_line.is_none());
-        let Some(heard) = old.last_contact.filter(|_| woken.is_none()) else {
+        let resumed = resumed.filter(|_| old.step_down_line.is_none());
+        let Some(last_contact) = old.last_contact.filter(|_| resumed.is_none()) else {
             return Some(self.unobserved_change_finding(
                 self.next_leadership?,
-                woken.map(|episode| episode.lines[0]),
+                resumed.map(|episode| episode.lines[0]),
             ));
         };
-        let mut cause = Finding::new(FindingKind::LeaderLost, vec![old.leader], heard);
+        let mut cause = Finding::new(FindingKind::LeaderLost, vec![old.leader], last_contact);
         let step_down = old.step_down_line.map(|line| (line.event, line.at));
-        match (self.first_line_after_pause(heard), step_down) {
-            (Some(woke), _) => {
-                cause = cause.with_until(woke.at).with_lines([woke]);
+        match (self.first_line_after_pause(last_contact), step_down) {
+            (Some(resume_line), _) => {
+                cause = cause.with_until(resume_line.at).with_lines([resume_line]);
                 cause.kind = FindingKind::Paused;
             }
             (_, Some((LogEvent::StepsDown, at))) => cause.until = Some(at),
             // No leader was elected in the higher term, so the old leader wasn't merely late to hear of its successor.
-            (_, Some((LogEvent::IsBehind { peer, term }, at)))
+            (_, Some((LogEvent::HigherTermSeen { peer, term }, at)))
                 if self.next_leadership.is_none_or(|next| next.term > term)
-                    && at - heard < SECOND / 2 =>
+                    && at - last_contact < SECOND / 2 =>
             {
                 cause.members.extend(evidence.member_index(peer));
             }
@@ -214,7 +214,8 @@ impl LeaderLoss<'_> {
             _ => {}
         }
         // No follower times out this quickly. The line about a leadership transfer may be missing.
-        let since = Some(heard).filter(|heard| self.gap_ended_at - heard > SECOND / 10);
+        let since = Some(last_contact)
+            .filter(|last_contact| self.gap_ended_at - last_contact > SECOND / 10);
         let mut finding = self.attach_to(cause, since);
         // If only some followers lost contact, the old leader may have stayed in office.
         if finding.is_unexplained_leader_loss() {
@@ -227,47 +228,61 @@ impl LeaderLoss<'_> {
     ///
     /// If a follower missed the change because it was paused or restarting, `woken` is its first log line afterwards.
     /// The finding then starts at the follower's last line before the interruption.
-    fn unobserved_change_finding(&self, next: &Leadership<'_>, woken: Option<&Record>) -> Finding {
-        let (evidence, end, led) = (self.evidence, self.gap_ended_at, self.old_leadership.from);
+    fn unobserved_change_finding(
+        &self,
+        next: &Leadership<'_>,
+        resumed: Option<&Record>,
+    ) -> Finding {
+        let (evidence, end, leadership_start) =
+            (self.evidence, self.gap_ended_at, self.old_leadership.from);
         let is_voter =
             |episode: &&Episode<'_>| episode.from <= end && episode.earliest_end() >= end - SECOND;
         let voters = evidence.episodes_of(Symptom::Leaderless).filter(is_voter);
         let voter = voters.max_by_key(|voter| (!voter.is_during_startup, voter.from));
         let started = voter.filter(|voter| voter.is_during_startup);
         let start = started.and_then(|voter| evidence.process_at(voter.observers[0], voter.from));
-        let woken = woken.or(start.map(|process| process.first()));
+        let resumed = resumed.or(start.map(|process| process.first()));
         let elected = next.is_election_logged.then_some(end);
         let lost = voter.map(|voter| voter.from).or(elected);
-        let line = woken.unwrap_or(next.evidence_line);
+        let line = resumed.unwrap_or(next.evidence_line);
         let author = evidence.member_indices().find(|member| {
             let mut records = evidence.lines_between(*member, line.at, line.at);
             records.any(|record| record == line)
         });
-        let earlier =
-            author.map(|author| evidence.lines_between(author, led, line.at - 2 * SECOND));
+        let earlier = author
+            .map(|author| evidence.lines_between(author, leadership_start, line.at - 2 * SECOND));
         let before = earlier.and_then(|mut lines| lines.next_back());
-        let from = lost.filter(|_| woken.is_none());
+        let from = lost.filter(|_| resumed.is_none());
         let mut cause = Finding::new(
             FindingKind::LeaderLost,
             vec![self.old_leadership.leader],
             end,
         );
-        cause.from = from.or(before.map(|line| line.at)).unwrap_or(led).max(led);
+        cause.from = from
+            .or(before.map(|line| line.at))
+            .unwrap_or(leadership_start)
+            .max(leadership_start);
         self.attach_to(cause, None)
     }
 
     /// Returns the first line that the old leader logged after its process was paused, or `None` if there is no sign of
     /// a pause. `heard` is the leader's last contact with its followers. A pause is inferred if the leader then logged
     /// nothing for over two election timeouts, because a running leader would have logged that it stepped down.
-    fn first_line_after_pause(&self, heard: Timestamp) -> Option<&Record> {
-        let (evidence, old, since) = (self.evidence, self.old_leadership, heard + SECOND / 5);
-        let process = evidence.process_at(old.leader, heard)?;
+    fn first_line_after_pause(&self, last_contact: Timestamp) -> Option<&Record> {
+        let (evidence, old, since) = (
+            self.evidence,
+            self.old_leadership,
+            last_contact + SECOND / 5,
+        );
+        let process = evidence.process_at(old.leader, last_contact)?;
         let mut lines = evidence.lines_between(old.leader, since, process.last().at);
-        let woke = lines.next()?;
-        let is_late = woke.at > since + 2 * evidence.election_timeout_us
-            && old.step_down_line.is_none_or(|line| line.at >= woke.at);
+        let resume_line = lines.next()?;
+        let is_late = resume_line.at > since + 2 * evidence.election_timeout_us
+            && old
+                .step_down_line
+                .is_none_or(|line| line.at >= resume_line.at);
         let is_pause =
             is_late && old.follower_timeout_line.is_some() && evidence.has_info_lines(old.leader);
-        (is_pause && process.runs_until(woke.at)).then_some(woke)
+        (is_pause && process.runs_until(resume_line.at)).then_some(resume_line)
     }
 }

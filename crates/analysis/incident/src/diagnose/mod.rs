@@ -37,9 +37,13 @@ pub fn collect_findings(evidence: &IndexedLogs<'_>) -> (Vec<Finding>, Option<Lin
     found.extend(explicit::find_logged(evidence));
     found.extend(unreachable::find_unreachable(evidence, &found));
     leader_changes::attach_causes(evidence, &mut found);
-    found.extend(apply(infer_from_ignored_votes, Symptom::Ignored, &found));
+    found.extend(apply(
+        infer_from_ignored_votes,
+        Symptom::VoteRequestIgnored,
+        &found,
+    ));
     found.extend(find_quorum_losses(evidence, &found));
-    let contradiction = contradictions::withdraw(evidence, &mut found);
+    let contradiction = contradictions::withdraw_contradicted(evidence, &mut found);
     found.extend(apply(infer_leaderless, Symptom::Leaderless, &found));
     let (known, election) = (found.clone(), evidence.election_timeout_us);
     found.retain(|f| !known.iter().any(|cause| is_cause_of(cause, f, election)));
@@ -59,12 +63,12 @@ fn is_cause_of(cause: &Finding, finding: &Finding, election: i64) -> bool {
             holds_up && cause.overlaps(from - election, until + SECOND) && is_same()
         }
         // Every request waits for the leader's disk, or for a new leader to be elected.
-        FindingKind::SlowRequests { .. } if finding.caught_up.is_none() => {
+        FindingKind::SlowRequests { .. } if finding.snapshot_catch_up.is_none() => {
             let (from, until) = (from - 5 * SECOND, from + 5 * SECOND);
-            let is_alone = cause.kind == FindingKind::LeaderLost && cause.change.is_none();
+            let is_alone = cause.kind == FindingKind::LeaderLost && cause.leader_change.is_none();
             let spans_change = |change: LeaderChange| cause.from <= until && change.at >= from;
             (holds_up || is_alone) && cause.overlaps(from, until)
-                || cause.change.is_some_and(spans_change)
+                || cause.leader_change.is_some_and(spans_change)
         }
         _ => false,
     }
@@ -76,7 +80,8 @@ fn find_starts(evidence: &IndexedLogs<'_>, found: &[Finding]) -> Vec<Finding> {
     let mut boot = Finding::new(FindingKind::ClusterStarted, Vec::new(), evidence.from);
     let mut starts: Vec<Finding> = Vec::new();
     for (member, processes) in evidence.processes.iter().enumerate() {
-        let is_plain_start = |it: &&ProcessLog<'_>| it.has_start && it.forced_line().is_none();
+        let is_plain_start =
+            |it: &&ProcessLog<'_>| it.has_start && it.force_new_cluster_line().is_none();
         let Some(process) = processes.first().filter(is_plain_start) else {
             continue;
         };
@@ -87,7 +92,7 @@ fn find_starts(evidence: &IndexedLogs<'_>, found: &[Finding]) -> Vec<Finding> {
         if at - evidence.from < 2 * near && !found.iter().any(is_added) {
             boot.merge(restart.clone());
         }
-        let had_data = process.find(|event| matches!(event, LogEvent::Restarts { index: 1.. }));
+        let had_data = process.find(|event| matches!(event, LogEvent::RaftStarted { index: 1.. }));
         let is_known = |f: &Finding| {
             f.kind.is_member_outage() && f.affects_during(member, at - near, at + near)
         };
@@ -99,10 +104,10 @@ fn find_starts(evidence: &IndexedLogs<'_>, found: &[Finding]) -> Vec<Finding> {
         let first = evidence
             .leaderships
             .first()
-            .filter(|led| led.is_election_logged);
-        boot.change = first.map(|first| LeaderChange {
-            before: first.leader,
-            next: Some(first.leader),
+            .filter(|leadership| leadership.is_election_logged);
+        boot.leader_change = first.map(|first| LeaderChange {
+            old_leader: first.leader,
+            new_leader: Some(first.leader),
             at: first.from,
             leaderless_us: 0,
             graceful: true,

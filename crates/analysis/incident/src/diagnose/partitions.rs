@@ -36,10 +36,10 @@ pub fn find_partitions(evidence: &IndexedLogs<'_>, ended: &[Finding]) -> Vec<Fin
 fn others_had_leader(evidence: &IndexedLogs<'_>, episode: &Episode<'_>, ended: &[Finding]) -> bool {
     let (member, from, until) = (episode.observers[0], episode.from, episode.earliest_end());
     // Either the member learns of a leader that was elected without its vote.
-    if let Some(LogEvent::Follows { leader, term, .. }) = episode.recovery_line.map(|end| end.event)
+    if let Some(LogEvent::LeaderChanged { leader, term, .. }) =
+        episode.recovery_line.map(|end| end.event)
     {
-        let is_vote =
-            |event| matches!(event, LogEvent::Answers(vote, _) if !vote.pre && vote.term == term);
+        let is_vote = |event| matches!(event, LogEvent::VoteRequestHandled(vote, _) if !vote.is_pre_vote && vote.term == term);
         let mut lines = evidence.lines_between(member, from, until);
         if evidence.member_index(leader) != Some(member) && !lines.any(|line| is_vote(line.event)) {
             return true;
@@ -52,7 +52,7 @@ fn others_had_leader(evidence: &IndexedLogs<'_>, episode: &Episode<'_>, ended: &
         let is_long = |last: Timestamp| (last.min(until) - first) * 2 > until - from;
         let last = lost.unwrap_or(until).min(until);
         let is_leader_exit = |end: &&Finding| end.affects_during(led.leader, led.from + 1, until);
-        let vouches = |other: usize| {
+        let confirms_leader = |other: usize| {
             let mut lines =
                 evidence.lines_between(other, first + 1, last - evidence.election_timeout_us);
             other != member && lines.next().is_some() && evidence.process_at(other, first).is_some()
@@ -63,7 +63,7 @@ fn others_had_leader(evidence: &IndexedLogs<'_>, episode: &Episode<'_>, ended: &
                 .iter()
                 .filter(is_leader_exit)
                 .all(|end| is_long(end.from))
-            && evidence.member_indices().any(vouches)
+            && evidence.member_indices().any(confirms_leader)
     })
 }
 
@@ -98,10 +98,10 @@ fn partition_finding(
         .member_indices()
         .filter(|other| !members.contains(other))
     {
-        let answers = group
+        let responses = group
             .iter()
             .map(|episode| check_vote_delivery(evidence, episode, other));
-        let (reached, firsts): (Vec<bool>, Vec<Option<&Record>>) = answers.unzip();
+        let (reached, first_deliveries): (Vec<bool>, Vec<Option<&Record>>) = responses.unzip();
         // A member that is down is unreachable too, but not because of a partition.
         if reached.contains(&true)
             || has_other_cause(evidence, &members, other, (from, last))
@@ -111,7 +111,7 @@ fn partition_finding(
         {
             continue;
         }
-        contacts.extend(firsts.into_iter().flatten());
+        contacts.extend(first_deliveries.into_iter().flatten());
         // A follower ignores a candidate without responding, so only its own log shows whether it was reached.
         let mut lines = evidence.lines_between(other, Timestamp::MIN, noticed + SECOND);
         let is_watched = evidence.has_info_lines(other) && lines.next().is_some();
@@ -161,18 +161,19 @@ fn has_other_cause(
     (from, to): (Timestamp, Timestamp),
 ) -> bool {
     use PeerError::{Certificate, NoSuchHost, Refused};
-    let contradicts = |by: usize, of: usize| {
+    let contradicts = |observer: usize, subject: usize| {
         evidence
-            .lines_between(by, from, to)
+            .lines_between(observer, from, to)
             .any(|line| match line.event {
                 LogEvent::Slow(op, _) => {
                     matches!(op, SlowOp::Sync | SlowOp::Heartbeat | SlowOp::Tick)
                 }
-                LogEvent::Misses { peer, why } | LogEvent::HasMissed { peer, why } => {
-                    peer == evidence.logs[of].id
-                        && matches!(why, Refused | NoSuchHost | Certificate)
+                LogEvent::PeerConnectionFailed { peer, error }
+                | LogEvent::PeerProbeFailed { peer, error } => {
+                    peer == evidence.logs[subject].id
+                        && matches!(error, Refused | NoSuchHost | Certificate)
                 }
-                LogEvent::Tells { topic, .. } => topic == Symptom::Foreign,
+                LogEvent::SymptomReported { symptom, .. } => symptom == Symptom::ClusterIdMismatch,
                 _ => false,
             })
     };
@@ -188,22 +189,27 @@ fn check_vote_delivery<'a>(
     episode: &Episode<'_>,
     other: usize,
 ) -> (bool, Option<&'a Record>) {
-    use LogEvent::{Answers, Hears, IsBehind};
-    let lines = |by: usize, of: usize, until: Timestamp| {
-        let id = evidence.logs[of].id;
-        let is_vote = |event| matches!(event, Answers(..) | Hears(..) | IsBehind { .. });
-        let lines = evidence.lines_between(by, episode.from, until);
+    use LogEvent::{HigherTermSeen, VoteRequestHandled, VoteResponseReceived};
+    let lines = |observer: usize, subject: usize, until: Timestamp| {
+        let id = evidence.logs[subject].id;
+        let is_vote = |event| {
+            matches!(
+                event,
+                VoteRequestHandled(..) | VoteResponseReceived(..) | HigherTermSeen { .. }
+            )
+        };
+        let lines = evidence.lines_between(observer, episode.from, until);
         lines.filter(move |line| is_vote(line.event) && heard_from_id(line.event) == Some(id))
     };
     let (member, until) = (episode.observers[0], episode.earliest_end());
-    let mut answers = lines(other, member, until + SECOND).chain(lines(member, other, until));
+    let mut responses = lines(other, member, until + SECOND).chain(lines(member, other, until));
     let tries = episode.campaign_times().count();
     let early = tries.div_ceil(2).min(20);
     let prompt = episode.campaign_times().take(early).filter(|at| {
-        let mut answers = answers.clone();
-        answers.any(|answer| (0..SECOND / 2).contains(&(answer.at - at)))
+        let mut responses = responses.clone();
+        responses.any(|response| (0..SECOND / 2).contains(&(response.at - at)))
     });
-    (tries > 1 && prompt.count() * 2 >= early, answers.next())
+    (tries > 1 && prompt.count() * 2 >= early, responses.next())
 }
 
 /// Returns the log lines in `from..=to` that report a connection timeout between a member of `side` and a member of
@@ -216,12 +222,14 @@ fn failed_dials<'a>(
 ) -> Vec<Vec<&'a Record>> {
     let mut dials: Vec<Vec<&'a Record>> = Vec::new();
     for episode in evidence.episodes_of(Symptom::PeerUnreachable) {
-        let is = |by: &[usize], of: &[usize]| {
-            by.contains(&episode.observers[0])
-                && of.iter().any(|of| episode.subject_member == Some(*of))
+        let is_dial_between = |observer: &[usize], subject: &[usize]| {
+            observer.contains(&episode.observers[0])
+                && subject
+                    .iter()
+                    .any(|subject| episode.subject_member == Some(*subject))
         };
         let overlaps = episode.from <= to && episode.last_seen + LOG_REPEAT_US >= from;
-        if overlaps && (is(side, other) || is(other, side)) {
+        if overlaps && (is_dial_between(side, other) || is_dial_between(other, side)) {
             let mut lines = episode.lines.clone();
             lines.retain(|line| {
                 peer_error(line) == PeerError::Timeout && (from..=to).contains(&line.at)
@@ -247,16 +255,18 @@ pub fn infer_from_ignored_votes(
     let explains = |other: &Finding| {
         let mut both = votes.observers.iter().chain([&member]);
         let precedes = |at: Timestamp| (other.from..=at + SECOND).contains(&votes.from);
-        other.change.is_some_and(|change| precedes(change.at))
+        other
+            .leader_change
+            .is_some_and(|change| precedes(change.at))
             || other.kind.is_member_outage()
-                && both.any(|of| other.affects_during(*of, from, votes.from))
+                && both.any(|subject| other.affects_during(*subject, from, votes.from))
     };
     let leader = evidence.leader_at(votes.from);
     if evidence.was_leaderless(member, from - LOG_REPEAT_US, until) || found.iter().any(explains) {
         return None;
     }
     let is_long = votes.last_seen - votes.from > 3 * election && votes.lines.len() > 2;
-    let what = match leader {
+    let kind = match leader {
         // A leader that requests votes has already stepped down.
         Some(leader) if leader == member => FindingKind::LeaderLost,
         Some(leader) if is_long && !votes.observers.contains(&leader) => {
@@ -268,7 +278,7 @@ pub fn infer_from_ignored_votes(
         }
         _ => FindingKind::LostContact,
     };
-    let finding = Finding::new(what, vec![member], votes.from - election);
+    let finding = Finding::new(kind, vec![member], votes.from - election);
     // The member would have campaigned again by then. If there are few requests, they may be old, delayed ones.
     let retry = votes.last_seen + 2 * election;
     let over = (!is_long || retry < votes.observed_until).then_some(retry);

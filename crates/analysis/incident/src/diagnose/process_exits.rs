@@ -37,15 +37,18 @@ pub fn find_exits(evidence: &IndexedLogs<'_>) -> Vec<Finding> {
                 continue;
             };
             finding.until = back.map(|back| back.at);
-            finding.caught_up = next.and_then(|next| snapshot_catch_up(evidence, next));
+            finding.snapshot_catch_up = next.and_then(|next| snapshot_catch_up(evidence, next));
             // Report a crash loop (repeated failed starts with the same error) as one finding.
             if let Some(last) = found.last_mut().filter(|_| process.ready_at().is_none())
-                && let FindingKind::Failed { message: again, .. } = &finding.kind
+                && let FindingKind::Failed {
+                    message: next_message,
+                    ..
+                } = &finding.kind
                 && let FindingKind::Failed { message, count } = &mut last.kind
-                && (message == again && last.members == [member])
+                && (message == next_message && last.members == [member])
             {
                 *count += 1;
-                (last.until, last.caught_up) = (finding.until, finding.caught_up);
+                (last.until, last.snapshot_catch_up) = (finding.until, finding.snapshot_catch_up);
                 continue;
             }
             found.push(finding);
@@ -60,13 +63,14 @@ fn exit_reason_line<'a>(
     process: &ProcessLog<'a>,
     has_next: bool,
 ) -> Option<&'a Record> {
-    let logged = process.find(|event| matches!(event, LogEvent::Fails(_)));
+    let logged = process.find(|event| matches!(event, LogEvent::FatalError(_)));
     // The signal follows the service manager's line, and says more.
     let mut stops = process.records.iter();
-    let logged = logged.or(stops.rfind(|line| matches!(line.event, LogEvent::ToldToStop(_))));
+    let logged = logged.or(stops.rfind(|line| matches!(line.event, LogEvent::ShutdownSignal(_))));
     let (last, mut lines) = (process.last(), process.records.iter().rev());
     let is_start = process.ready_at().is_none();
-    let end = lines.find(|line| matches!(line.event, LogEvent::Exits(_) | LogEvent::Stopped));
+    let end =
+        lines.find(|line| matches!(line.event, LogEvent::ProcessExited(_) | LogEvent::Stopped));
     let Some(end) = end else {
         // If a start ends with a warning, that warning is the reason.
         let is_short = process.has_start && is_start && last.at - process.first().at < 5 * SECOND;
@@ -90,7 +94,7 @@ fn exit_reason_line<'a>(
     let warning = lines
         .clone()
         .find(|line| line.event == LogEvent::Unrecognized);
-    let is_bare = |line: &&Record| (line.level, line.event) == (Level::Unknown, LogEvent::Runs);
+    let is_bare = |line: &&Record| (line.level, line.event) == (Level::Unknown, LogEvent::Routine);
     let bare = lines.next().filter(is_bare);
     logged.or(warning).or(bare).or(Some(end))
 }
@@ -119,7 +123,7 @@ fn classify_exit(evidence: &IndexedLogs<'_>, reason: &Record) -> FindingKind {
     let (message, signal) = (evidence.message_text(reason), String::new());
     let is_clean = reason.event == LogEvent::Stopped || message.contains("status=0/");
     match reason.event {
-        LogEvent::ToldToStop(_) => FindingKind::Stopped { signal: message },
+        LogEvent::ShutdownSignal(_) => FindingKind::Stopped { signal: message },
         _ if is_clean => FindingKind::Stopped { signal },
         _ => FindingKind::Failed { message, count: 1 },
     }
@@ -165,15 +169,19 @@ fn infer_kill(
         let election = evidence.election_timeout_us;
         // A leader's followers show when it died, unless they elect no successor: they may have been partitioned
         // earlier.
-        let heard = evidence.leaderships.iter().find_map(|led| {
-            let heard = led.last_contact.filter(|at| (last.at..back).contains(at))?;
-            (led.leader == member && led.next_elected_at? - heard < 4 * election).then_some(heard)
+        let last_contact = evidence.leaderships.iter().find_map(|leadership| {
+            let last_contact = leadership
+                .last_contact
+                .filter(|at| (last.at..back).contains(at))?;
+            (leadership.leader == member
+                && leadership.next_elected_at? - last_contact < 4 * election)
+                .then_some(last_contact)
         });
         // Had the process kept running without a quorum, it would soon have logged a campaign or a step-down.
         let is_soon = evidence.lacks_quorum_without(&lost, last.at);
-        let mut finding = killed(heard.unwrap_or(last.at));
-        let soon = is_soon.then_some(back.min(last.at + 2 * election));
-        finding.from_latest = heard.or(soon).unwrap_or(back);
+        let mut finding = killed(last_contact.unwrap_or(last.at));
+        let campaign_deadline = is_soon.then_some(back.min(last.at + 2 * election));
+        finding.from_latest = last_contact.or(campaign_deadline).unwrap_or(back);
         return Some(finding);
     };
     if !is_time_known {
@@ -201,12 +209,15 @@ fn infer_kill(
 
 /// Returns the snapshot that the restarted process `next` received to catch up, if any.
 fn snapshot_catch_up(evidence: &IndexedLogs<'_>, next: &ProcessLog<'_>) -> Option<SnapshotCatchUp> {
-    let mut had: Option<u64> = None;
+    let mut start_index: Option<u64> = None;
     for line in next.records {
         match line.event {
-            LogEvent::Restarts { index } => had = Some(index),
-            LogEvent::GotStore { peer, index } => {
-                let (from, entries) = (evidence.member_index(peer), index.saturating_sub(had?));
+            LogEvent::RaftStarted { index } => start_index = Some(index),
+            LogEvent::SnapshotReceived { peer, index } => {
+                let (from, entries) = (
+                    evidence.member_index(peer),
+                    index.saturating_sub(start_index?),
+                );
                 return Some(SnapshotCatchUp { from, entries });
             }
             _ => {}

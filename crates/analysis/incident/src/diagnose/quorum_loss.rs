@@ -31,7 +31,7 @@ impl<'a> DowntimeTable<'a> {
         for episode in evidence.episodes_of(Symptom::Leaderless) {
             let (member, until) = (episode.observers[0], episode.earliest_end());
             // The members' logs end at slightly different times.
-            let lasts = episode.end_bounds().0.is_none()
+            let is_ongoing = episode.end_bounds().0.is_none()
                 && evidence.to - until < 2 * evidence.election_timeout_us;
             // Split votes take several rounds too, but their vote requests get responses.
             let is_alone = episode.campaign_times().nth(2).is_some_and(|third| {
@@ -40,7 +40,7 @@ impl<'a> DowntimeTable<'a> {
                 peers.all(|peer| peer == 0 || peer == evidence.logs[member].id)
             });
             if until - episode.from > min_us || is_alone {
-                let until = if lasts { Timestamp::MAX } else { until };
+                let until = if is_ongoing { Timestamp::MAX } else { until };
                 spans.push((member, episode.from..until, episode.lines[0].into()));
             }
         }
@@ -96,7 +96,10 @@ pub fn find_quorum_losses(evidence: &IndexedLogs<'_>, found: &[Finding]) -> Vec<
         // An election proves that there is a quorum again. It can follow the return of a member by a short delay.
         let mut later = moments[index..].iter().copied();
         let back = later.find(|at| !downtime.lacks_quorum(*at));
-        let mut elections = evidence.leaderships.iter().map(|led| led.from);
+        let mut elections = evidence
+            .leaderships
+            .iter()
+            .map(|leadership| leadership.from);
         let is_soon =
             |at: &Timestamp| back.is_none_or(|back| at - back < 2 * evidence.election_timeout_us);
         let until = elections.find(|at| *at > from).filter(is_soon).or(back);
@@ -111,10 +114,10 @@ pub fn find_quorum_losses(evidence: &IndexedLogs<'_>, found: &[Finding]) -> Vec<
             };
             evidence.member_indices().filter(is_missing).collect()
         };
-        let mut members = missing(|what| what.is_member_outage() && *what != FindingKind::Removed);
+        let mut members = missing(|kind| kind.is_member_outage() && *kind != FindingKind::Removed);
         if !evidence.lacks_quorum_without(&members, from) {
             // A member that is writing log lines isn't missing, even if some peers can't reach it.
-            let mut unreached = missing(|what| matches!(what, FindingKind::Unreachable { .. }));
+            let mut unreached = missing(|kind| matches!(kind, FindingKind::Unreachable { .. }));
             unreached.retain(|member| evidence.process_at(*member, middle).is_none());
             members.extend(unreached);
             members.shared_sort();
@@ -153,15 +156,15 @@ pub fn infer_leaderless(
         {
             true
         }
-        _ => other.change.is_some_and(|change| {
+        _ => other.leader_change.is_some_and(|change| {
             let covers =
                 change.leaderless_us >= 0 && change.at - change.leaderless_us <= from + rounds;
             (from - SECOND..=until + SECOND).contains(&change.at)
-                && (covers || is_short && change.next.is_some())
+                && (covers || is_short && change.new_leader.is_some())
         }),
     };
     let is_startup =
-        is_short && episode.is_during_startup && !episode.has_event(LogEvent::Unannounced);
+        is_short && episode.is_during_startup && !episode.has_event(LogEvent::PublishFailed);
     // An election that succeeds at once is no symptom.
     let is_instant =
         episode.recovery_line.is_some() && until - from < evidence.election_timeout_us / 2;

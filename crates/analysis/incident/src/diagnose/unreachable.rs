@@ -66,14 +66,14 @@ fn is_explained(
             FindingKind::Stopped { .. } => {
                 let process = evidence.process_at(to, cause.from);
                 let signal = process.and_then(|process| {
-                    process.find(|event| matches!(event, LogEvent::ToldToStop(_)))
+                    process.find(|event| matches!(event, LogEvent::ShutdownSignal(_)))
                 });
                 let unlogged = MAX_ERROR_LOG_DELAY_US * i64::from(to == member);
                 SECOND + signal.map_or(unlogged, |signal| cause.from - signal.at)
             }
             FindingKind::ClusterIdMismatch if to == member => MAX_ERROR_LOG_DELAY_US,
             FindingKind::Failed { .. } => SECOND,
-            FindingKind::Certificate { .. } if episode.first_error() == PeerError::Certificate => 0,
+            FindingKind::TlsRejected { .. } if episode.first_error() == PeerError::Certificate => 0,
             // A refused connection is the peer's doing, whatever happened to the observer's contact with the leader.
             FindingKind::LostContact if episode.first_error() == PeerError::Refused => {
                 return false;
@@ -101,25 +101,30 @@ fn to_finding(evidence: &IndexedLogs<'_>, member: usize, episode: &Episode<'_>) 
         .lines
         .iter()
         .any(|line| peer_error(line) == PeerError::Refused);
-    let is_deposed = |led: &Leadership<'_>| {
-        led.leader == member
-            && led
+    let is_deposed = |leadership: &Leadership<'_>| {
+        leadership.leader == member
+            && leadership
                 .last_contact
                 .is_some_and(|at| (at - from).abs() < LOG_REPEAT_US)
     };
     let is_confirmed =
         was_refused || episode.observers.len() > 1 || evidence.leaderships.iter().any(is_deposed);
-    let broke = error < PeerError::Refused && is_confirmed;
-    let heard = evidence.first_heard_after(member, from + SECOND / 2);
+    let is_connection_broken = error < PeerError::Refused && is_confirmed;
+    let next_contact = evidence.first_heard_after(member, from + SECOND / 2);
     let end = episode.recovery_line.map(|end| end.at);
-    let is_silent = heard.is_none_or(|heard| end.is_some_and(|end| heard >= end));
-    let is_gone = broke && is_silent && end.unwrap_or(episode.observed_until) - from >= SECOND;
+    let is_silent =
+        next_contact.is_none_or(|next_contact| end.is_some_and(|end| next_contact >= end));
+    let is_gone =
+        is_connection_broken && is_silent && end.unwrap_or(episode.observed_until) - from >= SECOND;
     if is_gone && evidence.process_at(member, from).is_none() {
         return Finding::from_episode(FindingKind::Exited(error), vec![member], episode);
     }
-    let by = episode.observers.clone();
+    let observers = episode.observers.clone();
     Finding::from_episode(
-        FindingKind::Unreachable { by, error },
+        FindingKind::Unreachable {
+            by: observers,
+            error,
+        },
         vec![member],
         episode,
     )
@@ -135,11 +140,12 @@ fn infer_pause(
     let process = evidence.process_at(member, episode.from)?;
     let records = process.records;
     let (before, after) = records.split_at(records.partition_point(|line| line.at <= episode.from));
-    let (before, woke) = (before.last()?, after.first()?);
-    let is_silent = woke.at - episode.from > 3 * SECOND && woke.at >= episode.last_seen - SECOND;
+    let (before, resume_line) = (before.last()?, after.first()?);
+    let is_silent =
+        resume_line.at - episode.from > 3 * SECOND && resume_line.at >= episode.last_seen - SECOND;
     let end = episode
         .recovery_line
-        .map_or(woke.at, |end| end.at.min(woke.at));
+        .map_or(resume_line.at, |end| end.at.min(resume_line.at));
     let earliest = episode
         .recovery_line
         .is_none()
@@ -149,6 +155,6 @@ fn infer_pause(
     // A connection times out after five seconds.
     finding.from = (episode.from - LOG_REPEAT_US).max(before.at);
     let timed_out = episode.first_error() == PeerError::Timeout;
-    let has_resumed = process.runs_until(woke.at) && evidence.has_info_lines(member);
-    (is_silent && timed_out && has_resumed).then(|| finding.with_lines([woke]))
+    let has_resumed = process.runs_until(resume_line.at) && evidence.has_info_lines(member);
+    (is_silent && timed_out && has_resumed).then(|| finding.with_lines([resume_line]))
 }

@@ -28,7 +28,7 @@ impl Describer<'_> {
             FindingKind::ClusterStarted if finding.is_forced_new_cluster() => {
                 key!("incident.next-forced")
             }
-            FindingKind::SlowRequests { .. } if finding.caught_up.is_some() => {
+            FindingKind::SlowRequests { .. } if finding.snapshot_catch_up.is_some() => {
                 key!("incident.next-snapshot")
             }
             FindingKind::Failed { message, .. } => {
@@ -38,7 +38,9 @@ impl Describer<'_> {
             FindingKind::QuorumLost if count == 0 => key!("incident.next-who"),
             FindingKind::QuorumLost if !has_ended => key!("incident.next-majority"),
             FindingKind::Exited(_) if have_logs => key!("incident.next-log-before"),
-            FindingKind::LeaderLost if finding.change.is_none() => key!("incident.next-leader"),
+            FindingKind::LeaderLost if finding.leader_change.is_none() => {
+                key!("incident.next-leader")
+            }
             FindingKind::LeaderLost if count > 1 => key!("incident.next-pre-vote"),
             FindingKind::LeaderLost if has_ended => key!("incident.next-stepped-down"),
             FindingKind::LeaderLost if needs_others => key!("incident.next-others"),
@@ -47,7 +49,7 @@ impl Describer<'_> {
             }
             FindingKind::LeaderLost => key!("incident.next-unknown"),
             FindingKind::LostContact => key!("incident.next-lost-contact"),
-            FindingKind::SlowRequests { longest: 0, .. } => {
+            FindingKind::SlowRequests { longest_us: 0, .. } => {
                 match self.incident.leader_at(finding.from) {
                     Some(leader) if finding.members == [leader] => key!("incident.next-stalled"),
                     _ => key!("incident.next-timeouts"),
@@ -59,24 +61,27 @@ impl Describer<'_> {
             FindingKind::Paused => key!("incident.next-paused"),
             FindingKind::Partitioned { .. } => key!("incident.next-cut-off"),
             FindingKind::SlowDisk { measured: true, .. } => key!("incident.next-disk"),
-            FindingKind::SlowDisk { .. } | FindingKind::Starved { .. } => {
+            FindingKind::SlowDisk { .. } | FindingKind::CpuStarved { .. } => {
                 key!("incident.next-processor")
             }
             FindingKind::NoSpace => key!("incident.next-space"),
             // The alarm names the members that differ from the leader, but the leader itself may be the corrupt one.
             FindingKind::Corrupt => key!("incident.next-corrupt"),
             FindingKind::ClusterIdMismatch => key!("incident.next-foreign"),
-            FindingKind::Certificate { error, .. } => match classify_tls_error(error) {
+            FindingKind::TlsRejected { error, .. } => match classify_tls_error(error) {
                 TlsFailure::BadPeerCertificate => {
                     explain_warning(error).unwrap_or(key!("incident.next-certificate"))
                 }
                 TlsFailure::RejectedByPeer => key!("incident.next-certificate-remote"),
                 TlsFailure::NoTls => key!("incident.next-no-tls"),
             },
-            FindingKind::Unreachable { by, error } => match error {
+            FindingKind::Unreachable {
+                by: observers,
+                error,
+            } => match error {
                 PeerError::Certificate => key!("incident.next-certificate"),
                 PeerError::Refused => key!("incident.next-refused"),
-                _ if by.len() == 1 && count > 1 => key!("incident.next-peers"),
+                _ if observers.len() == 1 && count > 1 => key!("incident.next-peers"),
                 _ => key!("incident.next-peer"),
             },
             FindingKind::ClockSkew { .. } => key!("incident.next-clock"),
@@ -93,7 +98,7 @@ impl Describer<'_> {
         };
         let afterwards = (until, self.incident.span.1);
         finding.members.iter().all(|member| {
-            let lanes = self.incident.lanes.get(*member).into_iter();
+            let lanes = self.incident.state_timelines.get(*member).into_iter();
             let mut states = lanes.flat_map(|lane| clip_intervals(lane, afterwards));
             states.any(|(from, to, state)| {
                 matches!(state, Follower | Candidate | Leader) && to - from > MIN_UPTIME_US

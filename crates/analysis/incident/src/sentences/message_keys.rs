@@ -14,9 +14,9 @@ pub(super) enum TlsFailure {
     NoTls,
 }
 
-pub(super) fn classify_tls_error(why: &str) -> TlsFailure {
-    match PeerError::classify(why) {
-        _ if why.contains("remote error") => TlsFailure::RejectedByPeer,
+pub(super) fn classify_tls_error(error: &str) -> TlsFailure {
+    match PeerError::classify(error) {
+        _ if error.contains("remote error") => TlsFailure::RejectedByPeer,
         PeerError::Certificate => TlsFailure::BadPeerCertificate,
         _ => TlsFailure::NoTls,
     }
@@ -76,9 +76,9 @@ pub(super) fn headline_key(finding: &Finding, members: usize, is_own_account: bo
         FindingKind::LostContact => key!("incident.lost-contact"),
         FindingKind::SlowDisk { measured: true, .. } => key!("incident.slow-disk"),
         FindingKind::SlowDisk { .. } => key!("incident.slow-disk-likely"),
-        FindingKind::Starved { longest: 0 } => key!("incident.starved"),
-        FindingKind::Starved { .. } => key!("incident.starved-for"),
-        FindingKind::LeaderLost => match finding.change {
+        FindingKind::CpuStarved { longest_us: 0 } => key!("incident.starved"),
+        FindingKind::CpuStarved { .. } => key!("incident.starved-for"),
+        FindingKind::LeaderLost => match finding.leader_change {
             None => key!("incident.no-leader"),
             Some(_) if count > 1 => key!("incident.pushed-out"),
             Some(_) if finding.until.is_some() => key!("incident.stepped-down"),
@@ -86,12 +86,14 @@ pub(super) fn headline_key(finding: &Finding, members: usize, is_own_account: bo
                 key!("incident.lost-leadership")
             }
             Some(_) if !finding.is_unexplained_leader_loss() => key!("incident.leader-lost"),
-            Some(change) if change.next == Some(change.before) => key!("incident.elected-again"),
+            Some(change) if change.new_leader == Some(change.old_leader) => {
+                key!("incident.elected-again")
+            }
             Some(_) => key!("incident.lead-went"),
         },
         FindingKind::ClusterIdMismatch if count > 1 => key!("incident.foreign-both"),
         FindingKind::ClusterIdMismatch => key!("incident.foreign"),
-        FindingKind::Certificate { error, .. } => match classify_tls_error(error) {
+        FindingKind::TlsRejected { error, .. } => match classify_tls_error(error) {
             TlsFailure::BadPeerCertificate => key!("incident.certificate"),
             TlsFailure::RejectedByPeer => key!("incident.certificate-remote"),
             TlsFailure::NoTls => key!("incident.no-tls"),
@@ -103,7 +105,7 @@ pub(super) fn headline_key(finding: &Finding, members: usize, is_own_account: bo
         FindingKind::Removed => key!("incident.removed"),
         FindingKind::Added => key!("incident.added"),
         FindingKind::Defragmented { .. } => key!("incident.defragmented"),
-        FindingKind::SlowRequests { longest: 0, .. } => key!("incident.stalled"),
+        FindingKind::SlowRequests { longest_us: 0, .. } => key!("incident.stalled"),
         FindingKind::SlowRequests { count: 1, .. } => key!("incident.slow-request"),
         FindingKind::SlowRequests { .. } => key!("incident.slow-requests"),
         FindingKind::ClockSkew { .. } if count > 1 => key!("incident.clocks-differ"),
@@ -138,24 +140,26 @@ pub(super) fn heal_or_repeat_key(finding: &Finding) -> Option<Key> {
 /// or were removed by force, or that a member needed a snapshot. Returns `None` if none of these applies.
 pub(super) fn quorum_or_catch_up_key(finding: &Finding, voters: usize) -> Option<Key> {
     let missing = finding.members.len();
-    Some(match (&finding.kind, finding.caught_up.map(|up| up.from)) {
-        (FindingKind::QuorumLost, _) if missing == 0 => return None,
-        (FindingKind::QuorumLost, _) if voters == 2 => key!("incident.missing-of-two"),
-        (FindingKind::QuorumLost, _) if 2 * missing < voters => key!("incident.missing-some"),
-        (FindingKind::QuorumLost, _) => key!("incident.missing"),
-        (FindingKind::ClusterStarted, _) if finding.is_forced_new_cluster() && missing > 1 => {
-            key!("incident.forced-removed")
-        }
-        (FindingKind::SlowRequests { .. }, Some(_)) => key!("incident.awaits-snapshot"),
-        (_, Some(None)) => key!("incident.caught-up"),
-        (_, Some(Some(_))) => key!("incident.caught-up-from"),
-        (_, None) => return None,
-    })
+    Some(
+        match (&finding.kind, finding.snapshot_catch_up.map(|up| up.from)) {
+            (FindingKind::QuorumLost, _) if missing == 0 => return None,
+            (FindingKind::QuorumLost, _) if voters == 2 => key!("incident.missing-of-two"),
+            (FindingKind::QuorumLost, _) if 2 * missing < voters => key!("incident.missing-some"),
+            (FindingKind::QuorumLost, _) => key!("incident.missing"),
+            (FindingKind::ClusterStarted, _) if finding.is_forced_new_cluster() && missing > 1 => {
+                key!("incident.forced-removed")
+            }
+            (FindingKind::SlowRequests { .. }, Some(_)) => key!("incident.awaits-snapshot"),
+            (_, Some(None)) => key!("incident.caught-up"),
+            (_, Some(Some(_))) => key!("incident.caught-up-from"),
+            (_, None) => return None,
+        },
+    )
 }
 
 /// Returns the localized reason why a peer was unreachable.
-pub(super) fn peer_error_text(why: PeerError) -> &'static str {
-    tr(match why {
+pub(super) fn peer_error_text(error: PeerError) -> &'static str {
+    tr(match error {
         PeerError::Closed | PeerError::ConnectionReset => key!("incident.trouble-ended"),
         PeerError::Refused => key!("incident.trouble-refused"),
         PeerError::Timeout => key!("incident.trouble-silent"),

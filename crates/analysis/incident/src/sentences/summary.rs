@@ -45,7 +45,7 @@ pub fn summarize(incident: &Incident) -> IncidentSummary {
 
 impl Describer<'_> {
     fn describe_coverage(&self) -> String {
-        let (members, voters) = (&self.incident.members, self.incident.voters);
+        let (members, voters) = (&self.incident.members, self.incident.max_voters);
         let (from, to) = self.span;
         let n = members.iter().filter(|member| member.has_log).count();
         let no_duplicates = !may_have_duplicate_members(members);
@@ -82,11 +82,13 @@ impl Describer<'_> {
         let (incident, outages) = (self.incident, self.incident.outages());
         let (min, max) = (outages.min_downtime_us(), outages.max_downtime_us());
         if let Some((at, _)) = outages.certain.iter().max_by_key(|(from, to)| to - from) {
-            let least = format_duration(min);
+            let min_text = format_duration(min);
             let length = match max.map(|max| (max - min, format_duration(max))) {
-                Some((spread, _)) if spread < SECOND / 5 => least,
-                Some((_, most)) => tr!("incident.least-most", least = least, most = most),
-                None => tr!("incident.least", least = least),
+                Some((spread, _)) if spread < SECOND / 5 => min_text,
+                Some((_, max_text)) => {
+                    tr!("incident.least-most", least = min_text, most = max_text)
+                }
+                None => tr!("incident.least", least = min_text),
             };
             let key = match outages.certain[..] {
                 [_] if max.is_none() && min < SECOND / 10 => key!("incident.writes-none-at"),
@@ -98,21 +100,25 @@ impl Describer<'_> {
             return tr_with(key, &[("for", &length), ("at", &at), ("n", &n)]);
         }
         // A known term means that Raft's lines are present, so the loss of that leader would have been logged too.
-        let reigns = incident.leaderships.iter().filter(|reign| reign.term > 0);
+        let leaderships = incident
+            .leaderships
+            .iter()
+            .filter(|leadership| leadership.term > 0);
         let observations = &incident.observations;
-        let text = match (&outages.possible[..], reigns.clone().next(), max) {
+        let text = match (&outages.possible[..], leaderships.clone().next(), max) {
             _ if let Some(line) = observations.contradiction => {
                 let line = format!("{}:{}", incident.file_name_of(line), line.number);
                 tr!("incident.writes-contradicted", line = line)
             }
             ([], Some(first), _) => {
-                let leaders = self.format_sorted_names(reigns.map(|reign| reign.leader));
+                let leaders =
+                    self.format_sorted_names(leaderships.map(|leadership| leadership.leader));
                 let at = self.format_time(first.from);
                 // Writes can fail under a stable leader, and any line that isn't understood may say so.
                 let is_understood = |group: &WarningGroup| {
                     group.level == Level::Info || group.is_recognized && group.level < Level::Error
                 };
-                let is_known = observations.unread.is_none()
+                let is_known = observations.unparsed_lines.is_none()
                     && observations.warnings.iter().all(is_understood);
                 // A paused member misses an outage.
                 let logs = incident
@@ -120,7 +126,7 @@ impl Describer<'_> {
                     .iter()
                     .filter(|member| member.has_log)
                     .count();
-                let has_majority = 2 * logs > incident.voters.max(incident.members.len());
+                let has_majority = 2 * logs > incident.max_voters.max(incident.members.len());
                 let key = if is_known && has_majority && observations.is_serving {
                     key!("incident.writes")
                 } else {
@@ -135,16 +141,18 @@ impl Describer<'_> {
         };
         let blocks_clients = |finding: &&Finding| match finding.kind {
             FindingKind::LeaderLost => {
-                finding.change.is_none() && !self.is_unfinished_election(finding)
+                finding.leader_change.is_none() && !self.is_unfinished_election(finding)
             }
             FindingKind::LostContact
             | FindingKind::Defragmented { .. }
-            | FindingKind::SlowRequests { longest: 0, .. } => true,
+            | FindingKind::SlowRequests { longest_us: 0, .. } => true,
             _ => finding.kind.is_member_outage(),
         };
-        let away = incident.findings.iter().filter(blocks_clients);
+        let blocking_findings = incident.findings.iter().filter(blocks_clients);
         let was_slow = incident.findings.iter().any(|f| f.kind.is_latency());
-        match &self.format_sorted_names(away.flat_map(|finding| finding.members.clone()))[..] {
+        match &self
+            .format_sorted_names(blocking_findings.flat_map(|finding| finding.members.clone()))[..]
+        {
             "" if was_slow => format!("{text} {}", tr!("incident.writes-slow")),
             "" => text,
             who => format!("{text} {}", tr!("incident.writes-not-through", who = who)),

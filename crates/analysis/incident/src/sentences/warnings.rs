@@ -18,7 +18,7 @@ pub struct WarningList {
     /// A sentence on the warnings that aren't listed, or empty if the list is complete.
     pub omitted: String,
     /// A sentence that counts the lines that couldn't be read, and the first of those lines.
-    pub unread: Option<(String, LineRef)>,
+    pub unparsed_lines: Option<(String, LineRef)>,
 }
 
 /// The description of the log lines that have the same message.
@@ -52,14 +52,16 @@ pub fn describe_warnings(incident: &Incident) -> WarningList {
             n => tr!("incident.warnings", n = n),
         },
         entries,
-        omitted: match observations.omitted {
+        omitted: match observations.omitted_line_count {
             0 => String::new(),
             n => tr!("incident.warnings-omitted", n = n),
         },
-        unread: observations.unread.map(|(line, count)| match count {
-            1 => (tr!("incident.unread-one").to_owned(), line),
-            n => (tr!("incident.unread", n = n), line),
-        }),
+        unparsed_lines: observations
+            .unparsed_lines
+            .map(|(line, count)| match count {
+                1 => (tr!("incident.unread-one").to_owned(), line),
+                n => (tr!("incident.unread", n = n), line),
+            }),
     }
 }
 
@@ -94,11 +96,15 @@ impl Describer<'_> {
         details.retain(|part| !part.is_empty());
         // A finding about the same error has the advice already.
         let is_diagnosed = |finding: &Finding| match &finding.kind {
-            FindingKind::Failed { message: words, .. } => {
-                diagnose_error(words).is_some_and(|known| Some(known) == diagnose_error(&message))
+            FindingKind::Failed {
+                message: error_text,
+                ..
+            } => {
+                diagnose_error(error_text)
+                    .is_some_and(|known| Some(known) == diagnose_error(&message))
                     || unit_name(&message).is_some() && finding.lines.contains(&line)
             }
-            FindingKind::Certificate { error, .. } => {
+            FindingKind::TlsRejected { error, .. } => {
                 explain_warning(error) == explain_warning(&message)
             }
             FindingKind::ClusterIdMismatch => message.contains("cluster ID mismatch"),

@@ -68,7 +68,10 @@ pub fn contradicted_claims(incident: &Incident, lines: &[&str]) -> Vec<String> {
     let answer = sentences::summarize(incident);
     if answer.no_problems.contains(CONTRADICTIONS[0].0) {
         // During startup, the members have no leader and can't reach each other yet.
-        let began = incident.findings.iter().find_map(|began| began.change);
+        let began = incident
+            .findings
+            .iter()
+            .find_map(|began| began.leader_change);
         let counts =
             began.map_or(Timestamp::MIN, |began| began.at + SECOND)..incident.span.1 - 3 * SECOND;
         deny(&answer.no_problems, &|line| {
@@ -106,8 +109,8 @@ pub fn contradicted_claims(incident: &Incident, lines: &[&str]) -> Vec<String> {
             });
         }
         let is_reelected = finding
-            .change
-            .is_some_and(|change| change.next == Some(change.before));
+            .leader_change
+            .is_some_and(|change| change.new_leader == Some(change.old_leader));
         if is_reelected && claim.contains("don't show how long the cluster had no leader") {
             let lost_leader = format!("{id} lost leader {id}");
             let lost = lines.iter().position(|line| line.contains(&lost_leader));

@@ -34,7 +34,7 @@ impl EntryFate {
 
 /// An outcome that a run can demonstrate.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-pub enum WatchGoal {
+pub enum DemonstrationGoal {
     /// The member wins the next election.
     Win(usize),
     /// Every member commits the entry.
@@ -87,15 +87,17 @@ impl GivenLogs {
     }
 
     /// Returns the most up-to-date member that can become leader and achieve `goal`.
-    pub fn leader_for(&self, goal: WatchGoal) -> Option<usize> {
-        let suits = |member: &usize| match goal {
-            WatchGoal::Win(candidate) => *member == candidate && self.is_electable(candidate),
-            WatchGoal::Commit(entry) => entry.is_in(&self.rows[*member]),
-            WatchGoal::Overwrite(entry) => !entry.is_in(&self.rows[*member]),
+    pub fn leader_for(&self, goal: DemonstrationGoal) -> Option<usize> {
+        let achieves_goal = |member: &usize| match goal {
+            DemonstrationGoal::Win(candidate) => {
+                *member == candidate && self.is_electable(candidate)
+            }
+            DemonstrationGoal::Commit(entry) => entry.is_in(&self.rows[*member]),
+            DemonstrationGoal::Overwrite(entry) => !entry.is_in(&self.rows[*member]),
         };
         self.future_leaders()
             .into_iter()
-            .filter(suits)
+            .filter(achieves_goal)
             .rev()
             .max_by_key(|it| self.last_entry(*it))
     }
@@ -119,13 +121,13 @@ impl GivenLogs {
 
 impl LogHistory {
     /// Returns this history followed by terms that achieve `goal`, or `None` if no run can.
-    pub fn continued(&self, goal: WatchGoal) -> Option<LogHistory> {
+    pub fn continued(&self, goal: DemonstrationGoal) -> Option<LogHistory> {
         let leader = self.final_logs().leader_for(goal)?;
         let mut history = self.clone();
         while !history.final_logs().is_electable(leader) {
             history.enable_next_candidate(leader)?;
         }
-        if let WatchGoal::Win(_) = goal {
+        if let DemonstrationGoal::Win(_) = goal {
             history.push(history.next_term(), leader, 0);
         } else {
             // Only an entry from the leader's own term commits older ones, and conflicts with all extra ones.

@@ -26,7 +26,7 @@ pub enum Impossibility {
 
 impl Impossibility {
     /// Returns whether `cell`, in the log of `row`, is one of the offending entries.
-    pub fn marks(self, row: usize, cell: EntryId) -> bool {
+    pub fn involves_entry(self, row: usize, cell: EntryId) -> bool {
         match self {
             Self::DecreasingTerms { member, index } => {
                 row == member && (index - 1..=index).contains(&cell.index)
@@ -60,19 +60,19 @@ pub(super) fn find_contradictions(logs: &GivenLogs) -> Vec<Impossibility> {
     // A term that is out of order starts at the wrong index too, which is not a second defect.
     let is_unexplained = |members: &[usize; 2]| {
         members.iter().all(|it| logs.rows[*it].is_sorted())
-            && log_matching(logs, *members).is_none()
+            && find_log_matching_violation(logs, *members).is_none()
     };
     decreasing
-        .chain(pairs().filter_map(|members| log_matching(logs, members)))
+        .chain(pairs().filter_map(|members| find_log_matching_violation(logs, members)))
         .chain(
             pairs()
                 .filter(is_unexplained)
-                .filter_map(|members| two_leaders(logs, members)),
+                .filter_map(|members| find_two_leaders(logs, members)),
         )
         .collect()
 }
 
-fn log_matching(logs: &GivenLogs, members: [usize; 2]) -> Option<Impossibility> {
+fn find_log_matching_violation(logs: &GivenLogs, members: [usize; 2]) -> Option<Impossibility> {
     let [a, b] = members.map(|member| &logs.rows[member]);
     let common = common_length(a, b);
     let shared = (common..a.len().min(b.len())).find(|at| a[*at] == b[*at])?;
@@ -83,7 +83,7 @@ fn log_matching(logs: &GivenLogs, members: [usize; 2]) -> Option<Impossibility> 
     })
 }
 
-fn two_leaders(logs: &GivenLogs, members: [usize; 2]) -> Option<Impossibility> {
+fn find_two_leaders(logs: &GivenLogs, members: [usize; 2]) -> Option<Impossibility> {
     let [a, b] = members.map(|member| &logs.rows[member]);
     a.iter().find_map(|&term| {
         let start = |log: &[u8]| Some(1 + log.iter().position(|it| *it == term)?);

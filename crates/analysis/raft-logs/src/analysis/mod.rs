@@ -11,7 +11,7 @@ mod logs;
 mod search;
 mod verdict;
 
-pub use fate::{EntryFate, WatchGoal};
+pub use fate::{DemonstrationGoal, EntryFate};
 pub use history::{LeaderTerm, LogHistory};
 pub use impossibility::Impossibility;
 pub(crate) use logs::common_length;

@@ -153,7 +153,7 @@ impl<'a> Search<'a> {
         self.undo(last_term, &required)
     }
 
-    fn appears(&self, term: u8) -> bool {
+    fn has_entries_in_term(&self, term: u8) -> bool {
         self.has_entries.get(usize::from(term)) == Some(&true)
     }
 
@@ -171,7 +171,7 @@ impl<'a> Search<'a> {
             return history;
         }
         let inconclusive = self.inconclusive_branches;
-        let history = if self.appears(term) {
+        let history = if self.has_entries_in_term(term) {
             self.undo_appending(term, after)
         } else {
             self.undo(term - 1, after).or_else(|| {
@@ -238,7 +238,7 @@ impl<'a> Search<'a> {
         let mut before = without_prefixes_of(log, after);
         let needed = self.last_entry_to_win(&before);
         let hidden_term = (needed.term..=u8::MAX)
-            .find(|it| !self.appears(*it))
+            .find(|it| !self.has_entries_in_term(*it))
             .filter(|_| needed > EntryId::last_of(log));
         let has_receiver = (0..after.len())
             .any(|it| it != holder && before[it].log.is_none() && after[it].log.is_some());

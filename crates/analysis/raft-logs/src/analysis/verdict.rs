@@ -9,9 +9,9 @@ use super::search::Feasibility;
 pub struct LogVerdict {
     pub feasibility: Feasibility,
     /// The reasons why the logs are impossible. Empty if they aren't.
-    pub defects: Vec<Impossibility>,
+    pub impossibilities: Vec<Impossibility>,
     /// For impossible logs, the size of a larger cluster in which they are possible.
-    pub larger_cluster: Option<usize>,
+    pub feasible_cluster_size: Option<usize>,
     /// For possible logs, a term above all of theirs before which they are impossible.
     pub later_term: Option<u8>,
 }
@@ -20,24 +20,25 @@ impl LogVerdict {
     /// Judges `logs`. A larger cluster has at most `max_members`, and its other members have the log `shared`.
     pub(crate) fn new(logs: &GivenLogs, shared: &[u8], max_members: usize) -> LogVerdict {
         let feasibility = logs.feasibility();
-        let (mut defects, mut larger_cluster, mut later_term) = (Vec::new(), None, None);
+        let (mut impossibilities, mut feasible_cluster_size, mut later_term) =
+            (Vec::new(), None, None);
         match &feasibility {
             Feasibility::Possible(history) => later_term = history.required_later_term(),
             Feasibility::Impossible(reason @ Impossibility::NoElections { .. }) => {
-                defects.push(*reason);
+                impossibilities.push(*reason);
                 let mut larger = logs.clone();
-                larger_cluster = (logs.rows.len() + 1..=max_members).find(|_| {
+                feasible_cluster_size = (logs.rows.len() + 1..=max_members).find(|_| {
                     larger.rows.push(shared.to_vec());
                     matches!(larger.feasibility(), Feasibility::Possible(_))
                 });
             }
-            Feasibility::Impossible(_) => defects = find_contradictions(logs),
+            Feasibility::Impossible(_) => impossibilities = find_contradictions(logs),
             Feasibility::NotDecided => {}
         }
         LogVerdict {
             feasibility,
-            defects,
-            larger_cluster,
+            impossibilities,
+            feasible_cluster_size,
             later_term,
         }
     }

@@ -24,13 +24,13 @@ struct Separators {
 impl LogInput {
     /// Formats the logs with their labels, one per line.
     pub fn to_text(&self) -> String {
-        let least = if self.notation.custom_names().is_some() {
+        let min_detail = if self.notation.custom_names().is_some() {
             Detail::AllLabels
         } else {
             Detail::CustomLabels
         };
-        self.format_clearly(
-            least,
+        self.format_unambiguously(
+            min_detail,
             &Separators {
                 after_label: ": ",
                 between_terms: " ",
@@ -46,12 +46,12 @@ impl LogInput {
             between_terms: ",",
             between_logs: "/",
         };
-        self.format_clearly(Detail::CustomLabels, &separators)
+        self.format_unambiguously(Detail::CustomLabels, &separators)
             .replace(' ', "+")
     }
 
     /// Adds detail until no log, such as `1 2 3`, can pass for a header row.
-    fn format_clearly(&self, least: Detail, separators: &Separators) -> String {
+    fn format_unambiguously(&self, min_detail: Detail, separators: &Separators) -> String {
         let is_clear = |text: &String| {
             LogInput::parse_plain(text).is_ok_and(|it| {
                 it.logs == self.logs
@@ -60,7 +60,7 @@ impl LogInput {
                     && (it.warning.is_none() || it.logs.rows.iter().all(|log| log.len() <= 1))
             })
         };
-        let mut texts = [least, Detail::AllLabels]
+        let mut texts = [min_detail, Detail::AllLabels]
             .into_iter()
             .map(|it| self.format(it, separators));
         texts

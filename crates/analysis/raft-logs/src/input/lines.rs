@@ -1,6 +1,6 @@
 //! Removes the markup around the rows: comments, code fences, list markers and the rules of tables.
 
-use super::row::{EMPTY_MARKS, is_separator, words};
+use super::row::{EMPTY_LOG_MARKERS, is_separator, words};
 use quorum_base::pasted::is_fence;
 
 /// The lines that can hold a row.
@@ -24,7 +24,7 @@ impl Lines {
         for (number, line) in (1..).zip(text.split(['\n', '\r']).map(without_comment)) {
             // Without labels, the short rule `|-|-|` is an empty log.
             let may_be_short_rule = has_labels && numbered.len() == 1 && line.starts_with('|');
-            if is_rule(line, may_be_short_rule) {
+            if is_horizontal_rule(line, may_be_short_rule) {
                 rules.push(numbered.len());
             } else if !is_decoration(line) {
                 let line = line
@@ -56,7 +56,7 @@ fn without_comment(line: &str) -> &str {
     }
 }
 
-fn is_rule(line: &str, may_be_short: bool) -> bool {
+fn is_horizontal_rule(line: &str, may_be_short: bool) -> bool {
     let is_rule_char = |c: char| "-=+|: ".contains(c) || ('─'..='╿').contains(&c);
     let has_stroke = ["--", "==", "──"].iter().any(|it| line.contains(it));
     line.chars().all(is_rule_char) && (has_stroke || may_be_short && line.contains('-'))
@@ -74,7 +74,7 @@ fn without_list_marker(line: &str, is_list: bool) -> &str {
     };
     let first_word = words(rest).first().copied().unwrap_or_default();
     let has_label =
-        first_word.starts_with(char::is_alphabetic) && !EMPTY_MARKS.contains(&first_word);
+        first_word.starts_with(char::is_alphabetic) && !EMPTY_LOG_MARKERS.contains(&first_word);
     let is_number = marker
         .strip_suffix(['.', ')'])
         .is_some_and(|it| it.parse::<u8>().is_ok());

@@ -8,7 +8,7 @@ use std::ops::Range;
 /// The masked form of a text.
 pub(super) struct Mask<'a> {
     pub lines: Lines,
-    typed: &'a Lines,
+    original_lines: &'a Lines,
     /// Each line's entries, with the bytes that they and any arrow before them take.
     entries: Vec<Vec<(Range<usize>, Entry<'a>)>>,
     /// The order that a legend gives.
@@ -17,9 +17,9 @@ pub(super) struct Mask<'a> {
 
 impl<'a> Mask<'a> {
     /// Returns `None` unless something sets the entries apart from logs such as `[1, 2]`.
-    pub fn new(typed: &'a Lines, order: Option<Order>) -> Option<Mask<'a>> {
-        let (mut lines, mut entries, mut is_distinct) = (typed.clone(), Vec::new(), false);
-        for ((_, line), (_, masked)) in typed.numbered.iter().zip(&mut lines.numbered) {
+    pub fn new(original_lines: &'a Lines, order: Option<Order>) -> Option<Mask<'a>> {
+        let (mut lines, mut entries, mut is_distinct) = (original_lines.clone(), Vec::new(), false);
+        for ((_, line), (_, masked)) in original_lines.numbered.iter().zip(&mut lines.numbered) {
             let found = mask_line(line, masked);
             let is_list_of_lists = found.len() > 1 || line.contains("[[");
             is_distinct |= found
@@ -29,7 +29,7 @@ impl<'a> Mask<'a> {
         }
         is_distinct.then_some(Mask {
             lines,
-            typed,
+            original_lines,
             entries,
             order,
         })
@@ -47,7 +47,7 @@ impl<'a> Mask<'a> {
                 (start, end) = (start.min(range.start), end.max(range.end));
             }
         }
-        self.typed.numbered[position]
+        self.original_lines.numbered[position]
             .1
             .get(start..end)
             .unwrap_or(part)

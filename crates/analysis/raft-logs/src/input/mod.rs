@@ -13,7 +13,7 @@ use crate::notation::Notation;
 use header::{counts_up, find_header};
 use lines::Lines;
 use mask::{Mask, remove_legend};
-use pairs::{Entries, Reading};
+use pairs::{Entries, Interpretation};
 use quorum_words::tr;
 use row::{Cell, Row, is_member_name, member_number, split_logs};
 
@@ -138,7 +138,7 @@ impl<'a> Table<'a> {
     }
 
     /// Names the members and adds the notes. `reading` is `None` for plain terms.
-    fn into_input(self, reading: Option<Reading>) -> Result<LogInput, String> {
+    fn into_input(self, reading: Option<Interpretation>) -> Result<LogInput, String> {
         let Table {
             lines,
             header_row,

@@ -9,7 +9,7 @@ use super::{LineError, Log, quote};
 use quorum_words::tr;
 
 /// An entry, and its place in the input.
-struct Placed<'a> {
+struct LocatedEntry<'a> {
     entry: Entry<'a>,
     line: usize,
     /// The position in its log, from 0.
@@ -18,7 +18,7 @@ struct Placed<'a> {
 
 /// The entries of all logs, in the order of the input. There is at least one, and either all or none are pairs.
 pub(super) struct Entries<'a> {
-    all: Vec<Placed<'a>>,
+    all: Vec<LocatedEntry<'a>>,
     /// The order that a legend gives.
     order: Option<Order>,
     /// The first index of the header row, if there is one.
@@ -26,7 +26,7 @@ pub(super) struct Entries<'a> {
 }
 
 /// The sentences that say how the entries were read, and the index of the first column.
-pub(super) struct Reading {
+pub(super) struct Interpretation {
     pub first_index: usize,
     pub note: String,
     pub warning: Option<String>,
@@ -34,14 +34,14 @@ pub(super) struct Reading {
 
 /// The result of reading all pairs in one order.
 #[derive(Clone, Copy)]
-struct Fit {
+struct OrderFit {
     order: Order,
     first_index: usize,
     wrong_indexes: usize,
     wrong_terms: usize,
 }
 
-impl Fit {
+impl OrderFit {
     /// Returns a rank that is lower for the more plausible order.
     fn rank(self) -> (usize, usize, bool) {
         (self.wrong_indexes, self.wrong_terms, self.first_index != 1)
@@ -59,7 +59,7 @@ impl<'a> Entries<'a> {
         logs: &[Log],
         header_index: Option<usize>,
     ) -> Result<Entries<'a>, LineError> {
-        let mut all: Vec<Placed> = Vec::new();
+        let mut all: Vec<LocatedEntry> = Vec::new();
         for log in logs {
             let line = log.row.line;
             for (position, cell) in log.cells.iter().enumerate() {
@@ -69,7 +69,7 @@ impl<'a> Entries<'a> {
                     })
                 };
                 match mask.entry(line, cell.word) {
-                    Some(entry) if is_like_first(&entry) => all.push(Placed {
+                    Some(entry) if is_like_first(&entry) => all.push(LocatedEntry {
                         entry,
                         line,
                         position,
@@ -92,15 +92,15 @@ impl<'a> Entries<'a> {
     }
 
     /// Replaces the masked terms of `logs` with the real ones.
-    pub fn fill_in(&self, logs: &mut [Log]) -> Result<Reading, LineError> {
+    pub fn fill_in(&self, logs: &mut [Log]) -> Result<Interpretation, LineError> {
         let [fit, other] = self.fits();
-        let Fit {
+        let OrderFit {
             order, first_index, ..
         } = fit;
         let cells = logs.iter_mut().flat_map(|it| &mut it.cells);
         for (
             cell,
-            Placed {
+            LocatedEntry {
                 entry,
                 line,
                 position,
@@ -130,9 +130,9 @@ impl<'a> Entries<'a> {
             example.index(order),
             example.term(order),
         );
-        let differs = |it: &Placed| it.entry.term(other.order) != it.entry.term(order);
+        let differs = |it: &LocatedEntry| it.entry.term(other.order) != it.entry.term(order);
         let is_ambiguous = other.is_valid() && self.all.iter().any(differs);
-        Ok(Reading {
+        Ok(Interpretation {
             first_index,
             note: if self.are_pairs() {
                 tr!("given.read.pair", word = word, index = index, term = term)
@@ -146,7 +146,7 @@ impl<'a> Entries<'a> {
     /// Returns a warning for a text that is valid as plain terms, if it looks more like these entries.
     pub fn warning_for_plain_reading(&self) -> Option<String> {
         let [fit, _] = self.fits();
-        let looks_like_entry = |it: &&Placed| match it.entry.shape {
+        let looks_like_entry = |it: &&LocatedEntry| match it.entry.shape {
             Shape::Term | Shape::Bracketed => true,
             Shape::List => fit.is_valid() && (fit.first_index == 1 || self.order.is_some()),
             // Links write labels in this way.
@@ -169,7 +169,7 @@ impl<'a> Entries<'a> {
     }
 
     /// Tries both orders, and returns the more plausible one first. With a legend, both are the legend's.
-    fn fits(&self) -> [Fit; 2] {
+    fn fits(&self) -> [OrderFit; 2] {
         let [usual, reversed] =
             [Order::IndexFirst, Order::TermFirst].map(|it| self.fit(self.order.unwrap_or(it)));
         if reversed.rank() < usual.rank() {
@@ -179,7 +179,7 @@ impl<'a> Entries<'a> {
         }
     }
 
-    fn fit(&self, order: Order) -> Fit {
+    fn fit(&self, order: Order) -> OrderFit {
         let starts = self
             .all
             .iter()
@@ -187,7 +187,7 @@ impl<'a> Entries<'a> {
         let lowest = starts.map(|it| it.entry.index(order)).min();
         let first_index = self.header_index.or(lowest).unwrap_or(1);
         let (mut wrong_indexes, mut wrong_terms, mut next) = (0, 0, first_index);
-        for Placed {
+        for LocatedEntry {
             entry, position, ..
         } in &self.all
         {
@@ -197,7 +197,7 @@ impl<'a> Entries<'a> {
             wrong_terms += usize::from(term > MAX_TERM.into() || term == 0 && index > 0);
             next = index + 1;
         }
-        Fit {
+        OrderFit {
             order,
             first_index,
             wrong_indexes,

@@ -11,7 +11,7 @@ const MIN_REMARK_LETTERS: usize = 3;
 const CELL_SEPARATORS: [char; 4] = [',', ';', '\t', '|'];
 const OPENING_BRACKETS: [char; 3] = ['[', '(', '{'];
 const CLOSING_BRACKETS: [char; 3] = [']', ')', '}'];
-pub(super) const EMPTY_MARKS: [&str; 6] = ["-", "–", "—", "∅", "empty", "vazio"];
+pub(super) const EMPTY_LOG_MARKERS: [&str; 6] = ["-", "–", "—", "∅", "empty", "vazio"];
 const MEMBER_NOUNS: [&str; 6] = ["member", "membro", "server", "servidor", "node", "follower"];
 const REMARK_MARKERS: [&str; 4] = ["<-", "←", "<=", " -- "];
 
@@ -70,7 +70,10 @@ impl<'a> Row<'a> {
             return Err(tr!("given.error.no-terms").to_owned());
         }
         let mut cells = words(text);
-        while cells.pop_if(|cell| EMPTY_MARKS.contains(cell)).is_some() {}
+        while cells
+            .pop_if(|cell| EMPTY_LOG_MARKERS.contains(cell))
+            .is_some()
+        {}
         let cells = cells.into_iter().enumerate();
         let cells = cells
             .map(|(position, word)| parse_cell(word, may_start_at_zero && position == 0))
@@ -157,7 +160,7 @@ fn split_plain_remark(text: &str, has_label: bool) -> (&str, &str) {
     let is_gap = |c: char| is_separator(c) || is_bracket(c);
     let Some(word) = words(text).into_iter().find(|word| {
         let letters = word.chars().take_while(|c| c.is_alphabetic());
-        letters.count() >= MIN_REMARK_LETTERS && !EMPTY_MARKS.contains(word)
+        letters.count() >= MIN_REMARK_LETTERS && !EMPTY_LOG_MARKERS.contains(word)
     }) else {
         return (text, "");
     };
@@ -186,9 +189,9 @@ fn is_in_remark(before: &str, row: &str) -> bool {
 /// Splits off a label such as `S1:`, `(a)`, `2.` or the first cell of a table. The label is empty if there is none.
 fn split_label(text: &str) -> (&str, &str) {
     let is_name = |label: &str| {
-        words(label)
-            .first()
-            .is_some_and(|it| it.starts_with(char::is_alphabetic) && !EMPTY_MARKS.contains(it))
+        words(label).first().is_some_and(|it| {
+            it.starts_with(char::is_alphabetic) && !EMPTY_LOG_MARKERS.contains(it)
+        })
     };
     if let Some(split) = text.split_once([':', '=']).filter(|(label, _)| {
         is_name(label) && !is_in_remark(label, text) || words(label).len() == 1
@@ -226,8 +229,9 @@ fn split_label(text: &str) -> (&str, &str) {
 
 /// Returns whether the first cell of a table is a label of several words, such as `old leader` or `Server 1`.
 fn is_long_label(cell: &str, other_cells: &str) -> bool {
-    let is_term =
-        |word: &&str| word.starts_with(|c: char| c.is_ascii_digit()) || EMPTY_MARKS.contains(word);
+    let is_term = |word: &&str| {
+        word.starts_with(|c: char| c.is_ascii_digit()) || EMPTY_LOG_MARKERS.contains(word)
+    };
     let words = words(cell);
     let is_label = match words.iter().position(is_term) {
         None => true,
@@ -274,7 +278,7 @@ fn parse_cell(word: &str, may_be_zero: bool) -> Result<Cell<'_>, String> {
             word,
             numbered,
         }),
-        _ if EMPTY_MARKS.contains(&word) => Err(tr!("given.error.gap").to_owned()),
+        _ if EMPTY_LOG_MARKERS.contains(&word) => Err(tr!("given.error.gap").to_owned()),
         _ if is_number(term) => Err(tr!("given.error.term", word = quote(word), most = MAX_TERM)),
         _ => Err(tr!("given.error.word", word = quote(word))),
     }

@@ -8,7 +8,7 @@ fn told(text: &str) -> (String, Vec<String>) {
     let verdict = input.verdict();
     (
         verdict.heading(&input.logs),
-        input.notation.explain(&input.logs, &verdict),
+        input.notation.explain_verdict(&input.logs, &verdict),
     )
 }
 
@@ -55,7 +55,7 @@ fn adding_empty_rows_as_advised_makes_the_logs_possible() {
     for (seed, header) in (0..4_000).zip(["", "index: 7 /"].into_iter().cycle()) {
         let text = header.to_owned() + &random_logs(seed, false).to_text().replace('\n', "/");
         let input = LogInput::parse(&text).unwrap();
-        if let Some(size) = input.verdict().larger_cluster {
+        if let Some(size) = input.verdict().feasible_cluster_size {
             let with_rows = |size: usize| {
                 parse(&(text.clone() + &"/-".repeat(size - input.logs.rows.len()))).feasibility()
             };
@@ -129,12 +129,12 @@ fn logs_that_no_defect_names_are_consistent_with_each_other() {
         let defects = LogInput::parse(&logs.to_text().replace('\n', "/"))
             .unwrap()
             .verdict()
-            .defects;
+            .impossibilities;
         let is_unmarked = |row: &usize| {
             let cells = crate::Notation::default().cells(&logs.rows[*row]);
             !cells
                 .iter()
-                .any(|cell| defects.iter().any(|it| it.marks(*row, *cell)))
+                .any(|cell| defects.iter().any(|it| it.involves_entry(*row, *cell)))
         };
         // An unmarked log has no direct defect with any well-ordered log.
         for row in logs.members().filter(is_unmarked) {

@@ -1,36 +1,36 @@
 //! Tests that the answers use the question's names and indexes.
 
 use super::*;
-use crate::{EntryId, WatchGoal, text};
+use crate::{DemonstrationGoal, EntryId, text};
 use quorum_cluster::EtcdVersion;
 
 /// Returns every sentence about the logs.
 fn sentences(input: &LogInput) -> Vec<String> {
     let LogInput { logs, notation, .. } = input;
     let verdict = input.verdict();
-    let mut all = notation.explain(logs, &verdict);
+    let mut all = notation.explain_verdict(logs, &verdict);
     if let Feasibility::Possible(history) = &verdict.feasibility {
         all.extend(
             notation
                 .history_lines(history)
                 .into_iter()
-                .map(|it| it.sentence),
+                .map(|it| it.description),
         );
         for member in logs.members() {
             all.extend([
-                notation.election(logs, member),
-                notation.outcome(WatchGoal::Win(member)),
+                notation.describe_election(logs, member),
+                notation.describe_outcome(DemonstrationGoal::Win(member)),
             ]);
             all.extend(
                 logs.members()
-                    .map(|voter| notation.vote(logs, voter, member)),
+                    .map(|voter| notation.describe_vote(logs, voter, member)),
             );
         }
         all.extend(
             notation
                 .entries(logs)
                 .into_iter()
-                .map(|it| notation.fate(logs, it)),
+                .map(|it| notation.describe_fate(logs, it)),
         );
     }
     all
@@ -99,7 +99,12 @@ fn answers_use_the_indexes_of_the_header() {
             assert!(all.contains(part), "{part}: {all}");
         }
         let equal = LogInput::parse(&format!("index: {first} / 2 2 / 2 2")).unwrap();
-        assert!(equal.notation.vote(&equal.logs, 0, 1).contains(&lengths));
+        assert!(
+            equal
+                .notation
+                .describe_vote(&equal.logs, 0, 1)
+                .contains(&lengths)
+        );
         let shown = notation
             .entries(logs)
             .into_iter()
@@ -143,12 +148,12 @@ fn earlier_entries_change_no_answer() {
                 .unwrap();
             let (verdict, skipped) = (input.verdict(), input.notation.earlier_entries());
             let fates = input.logs.fates().into_iter().skip(skipped).map(|it| it.1);
-            let future = (verdict.defects.is_empty())
+            let future = (verdict.impossibilities.is_empty())
                 .then(|| (input.logs.electable(), fates.collect::<Vec<_>>()));
             (
-                text::verdict(&verdict.feasibility),
+                text::feasibility_name(&verdict.feasibility),
                 verdict.later_term,
-                verdict.larger_cluster,
+                verdict.feasible_cluster_size,
                 future,
             )
         };
@@ -161,17 +166,17 @@ fn runs_have_the_typed_names_and_indexes() {
     let long = format!("index: 31 / S0: {} / a: 1 3 / Server 3: 1", "1 ".repeat(30));
     for (text, index) in [("7 8\nS0: 1 2\n(a) 1 3\nServer 3: 1", 8), (&long, 32)] {
         let LogInput { logs, notation, .. } = LogInput::parse(text).unwrap();
-        let goal = WatchGoal::Commit(EntryId::new(index, 3));
+        let goal = DemonstrationGoal::Commit(EntryId::new(index, 3));
         let mut run = history_of(&logs)
             .demonstrate_with(Some(goal), EtcdVersion::LATEST, &notation)
             .unwrap();
         assert!(
             notation
                 .for_run()
-                .outcome(goal)
+                .describe_outcome(goal)
                 .starts_with(&format!("Entry {index} "))
         );
-        run.session.seek_position(run.given_at);
+        run.session.seek_position(run.given_logs_position);
         let names: Vec<String> = run.session.world().members().map(|it| it.name()).collect();
         assert_eq!(names, ["S0", "(a)", "Server 3"]);
         assert_eq!(GivenLogs::from_world(run.session.world()), Some(logs));

@@ -1,7 +1,7 @@
 //! Checks the answers against the engine, in both directions.
 
 use super::*;
-use crate::{Demonstration, EntryFate, EntryId, WatchGoal, text};
+use crate::{Demonstration, DemonstrationGoal, EntryFate, EntryId, text};
 use quorum_cluster::{Action, ClientId, TraceEventKind, WorldOptions};
 use quorum_kv::Request;
 use quorum_raft::{Event, Index, NodeId, Role, Term};
@@ -115,7 +115,7 @@ fn check_run_from_here(logs: &GivenLogs, history: &LogHistory) {
     );
 }
 
-fn check_goal(logs: &GivenLogs, history: &LogHistory, goal: WatchGoal) {
+fn check_goal(logs: &GivenLogs, history: &LogHistory, goal: DemonstrationGoal) {
     let mut run = history
         .demonstrate(Some(goal))
         .unwrap_or_else(|| panic!("{logs:?}: {goal:?}"));
@@ -126,21 +126,22 @@ fn check_goal(logs: &GivenLogs, history: &LogHistory, goal: WatchGoal) {
         .members()
         .map(|it| it.server().unwrap().node().commit_index().0 as usize)
         .min();
-    let says =
-        |entry, verb| text::fate(logs, entry).contains(&format!("S{} can {verb} it", leader + 1));
+    let says = |entry, verb| {
+        text::describe_fate(logs, entry).contains(&format!("S{} can {verb} it", leader + 1))
+    };
     let is_achieved = match goal {
-        WatchGoal::Win(member) => leader == member,
-        WatchGoal::Commit(entry) => {
+        DemonstrationGoal::Win(member) => leader == member,
+        DemonstrationGoal::Commit(entry) => {
             rows.iter().all(|log| entry.is_in(log))
                 && committed >= Some(entry.index)
                 && says(entry, "commit")
         }
-        WatchGoal::Overwrite(entry) => {
+        DemonstrationGoal::Overwrite(entry) => {
             !rows.iter().any(|log| entry.is_in(log)) && says(entry, "overwrite")
         }
     };
     assert!(is_achieved, "{logs:?}: {goal:?}");
-    run.session.seek_position(run.given_at);
+    run.session.seek_position(run.given_logs_position);
     assert_eq!(logs_of(&run.session), *logs);
 }
 
@@ -151,9 +152,13 @@ fn check_all_runs(logs: &GivenLogs) {
         .fates()
         .into_iter()
         .filter(|(_, fate)| *fate == EntryFate::Undecided);
-    let goals =
-        undecided.flat_map(|(entry, _)| [WatchGoal::Commit(entry), WatchGoal::Overwrite(entry)]);
-    for goal in goals.chain(logs.electable().into_iter().map(WatchGoal::Win)) {
+    let goals = undecided.flat_map(|(entry, _)| {
+        [
+            DemonstrationGoal::Commit(entry),
+            DemonstrationGoal::Overwrite(entry),
+        ]
+    });
+    for goal in goals.chain(logs.electable().into_iter().map(DemonstrationGoal::Win)) {
         check_goal(logs, &history, goal);
     }
 }

@@ -1,11 +1,11 @@
 use super::*;
-use crate::{EntryFate, EntryId, WatchGoal, text};
+use crate::{DemonstrationGoal, EntryFate, EntryId, text};
 
 fn told(logs: &str) -> Vec<String> {
     let lines = text::history_lines(&history_of(&parse(logs)));
     lines
         .iter()
-        .map(|it| format!("{}: {}", it.heading, it.sentence))
+        .map(|it| format!("{}: {}", it.heading, it.description))
         .collect()
 }
 
@@ -94,13 +94,15 @@ fn impossible_logs_have_a_reason_and_marked_cells() {
         let verdict @ Feasibility::Impossible(reason) = logs.feasibility() else {
             panic!("{input}")
         };
-        let sentence = text::reason(&logs, &verdict).unwrap();
+        let sentence = text::explain_feasibility(&logs, &verdict).unwrap();
         assert!(sentence.contains(expected), "{sentence}");
         let cells = logs
             .members()
             .flat_map(|row| (1..=logs.rows[row].len()).map(move |index| (row, index)));
         let cells: Vec<_> = cells
-            .filter(|(row, index)| reason.marks(*row, EntryId::last_of(&logs.rows[*row][..*index])))
+            .filter(|(row, index)| {
+                reason.involves_entry(*row, EntryId::last_of(&logs.rows[*row][..*index]))
+            })
             .collect();
         assert_eq!(cells, marked, "{input}");
     }
@@ -144,8 +146,8 @@ fn verdict_is_independent_of_the_order_of_members() {
         let verdict = logs.feasibility();
         logs.rows.reverse();
         assert_eq!(
-            text::verdict(&logs.feasibility()),
-            text::verdict(&verdict),
+            text::feasibility_name(&logs.feasibility()),
+            text::feasibility_name(&verdict),
             "{logs:?}"
         );
         impossible += usize::from(matches!(verdict, Feasibility::Impossible(_)));
@@ -166,9 +168,9 @@ fn fate_depends_on_members_that_become_electable_later() {
             logs.fates().contains(&(entry, EntryFate::Undecided)),
             "{input}"
         );
-        assert!(text::election(&logs, member).contains("It can be later"));
+        assert!(text::describe_election(&logs, member).contains("It can be later"));
         assert!(
-            text::fate(&logs, entry)
+            text::describe_fate(&logs, entry)
                 .contains(&format!("S{} can be elected only after", member + 1))
         );
     }
@@ -180,8 +182,8 @@ fn every_future_is_a_valid_history_and_only_open_outcomes_have_one() {
         let history = history_of(&logs);
         for (entry, fate) in logs.fates() {
             for (goal, excluded) in [
-                (WatchGoal::Commit(entry), EntryFate::Lost),
-                (WatchGoal::Overwrite(entry), EntryFate::Durable),
+                (DemonstrationGoal::Commit(entry), EntryFate::Lost),
+                (DemonstrationGoal::Overwrite(entry), EntryFate::Durable),
             ] {
                 let is_valid = history.continued(goal).map(|it| it.has_valid_elections());
                 assert_eq!(
@@ -230,7 +232,7 @@ fn vote_is_explained_by_the_comparison_that_decides_it() {
             "S3 denies S4 its vote: S4's log is empty, and its own is not.",
         ),
     ] {
-        assert_eq!(text::vote(&logs, voter, candidate), expected);
+        assert_eq!(text::describe_vote(&logs, voter, candidate), expected);
         assert_eq!(
             logs.grants_vote(voter, candidate),
             expected.contains("votes for")

@@ -1,12 +1,12 @@
 //! The sentences about elections, votes and the fate of entries.
 
-use crate::analysis::{EntryId, GivenLogs, WatchGoal};
+use crate::analysis::{DemonstrationGoal, EntryId, GivenLogs};
 use crate::notation::Notation;
 use quorum_words::{key, tr, tr_with};
 use std::cmp::Ordering;
 
 impl Notation {
-    pub fn election(&self, logs: &GivenLogs, candidate: usize) -> String {
+    pub fn describe_election(&self, logs: &GivenLogs, candidate: usize) -> String {
         let key = if logs.is_electable(candidate) {
             key!("given.electable")
         } else if logs.future_leaders().contains(&candidate) {
@@ -26,7 +26,7 @@ impl Notation {
     }
 
     /// Explains one vote by comparing the last entries.
-    pub fn vote(&self, logs: &GivenLogs, voter: usize, candidate: usize) -> String {
+    pub fn describe_vote(&self, logs: &GivenLogs, voter: usize, candidate: usize) -> String {
         let (own, other) = (logs.last_entry(candidate), logs.last_entry(voter));
         let key = match (own.term.cmp(&other.term), own.index.cmp(&other.index)) {
             _ if voter == candidate => key!("given.vote.self"),
@@ -57,9 +57,12 @@ impl Notation {
     }
 
     /// Explains an entry's fate by naming the leaders that decide it.
-    pub fn fate(&self, logs: &GivenLogs, entry: EntryId) -> String {
-        let leaders = [WatchGoal::Commit(entry), WatchGoal::Overwrite(entry)]
-            .map(|goal| logs.leader_for(goal));
+    pub fn describe_fate(&self, logs: &GivenLogs, entry: EntryId) -> String {
+        let leaders = [
+            DemonstrationGoal::Commit(entry),
+            DemonstrationGoal::Overwrite(entry),
+        ]
+        .map(|goal| logs.leader_for(goal));
         let explanation = match leaders {
             [_, None] => tr!("given.fate.durable").to_owned(),
             [None, _] => tr!("given.fate.lost").to_owned(),
@@ -92,15 +95,15 @@ impl Notation {
     }
 
     /// Describes the end of a run that demonstrates `goal`.
-    pub fn outcome(&self, goal: WatchGoal) -> String {
+    pub fn describe_outcome(&self, goal: DemonstrationGoal) -> String {
         match goal {
-            WatchGoal::Win(member) => tr!("given.outcome.win", member = self.name(member)),
-            WatchGoal::Commit(entry) => tr!(
+            DemonstrationGoal::Win(member) => tr!("given.outcome.win", member = self.name(member)),
+            DemonstrationGoal::Commit(entry) => tr!(
                 "given.outcome.commit",
                 index = self.index(entry.index),
                 term = entry.term
             ),
-            WatchGoal::Overwrite(entry) => tr!(
+            DemonstrationGoal::Overwrite(entry) => tr!(
                 "given.outcome.overwrite",
                 index = self.index(entry.index),
                 term = entry.term

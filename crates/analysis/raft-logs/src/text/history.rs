@@ -20,7 +20,7 @@ impl Notation {
                 lines.push(HistoryLine {
                     term: None,
                     heading,
-                    sentence: tr!("given.no-leader").to_owned(),
+                    description: tr!("given.no-leader").to_owned(),
                 });
             }
             lines.push(self.history_line(history, position));
@@ -83,16 +83,16 @@ impl Notation {
             .members()
             .filter(|it| !after[*it].starts_with(&before.rows[*it]))
             .collect();
-        let sentence = join(clauses, true);
+        let description = join(clauses, true);
         HistoryLine {
             term: Some(term.term),
             heading: tr!("given.term", term = term.term),
-            sentence: if overwritten.is_empty() {
-                sentence + "."
+            description: if overwritten.is_empty() {
+                description + "."
             } else {
                 tr!(
                     "given.overwrites",
-                    sentence = sentence,
+                    sentence = description,
                     members = self.member_list(&overwritten)
                 )
             },

@@ -6,7 +6,7 @@ mod future;
 mod history;
 mod verdict;
 
-use crate::analysis::{EntryFate, EntryId, Feasibility, GivenLogs, LogHistory, WatchGoal};
+use crate::analysis::{DemonstrationGoal, EntryFate, EntryId, Feasibility, GivenLogs, LogHistory};
 use crate::notation::{Notation, default_name};
 use quorum_words::{key, tr, tr_with};
 
@@ -17,7 +17,7 @@ pub struct HistoryLine {
     pub term: Option<u8>,
     /// For example, "Term 3".
     pub heading: String,
-    pub sentence: String,
+    pub description: String,
 }
 
 impl Notation {
@@ -48,7 +48,7 @@ fn join(mut items: Vec<String>, are_clauses: bool) -> String {
     tr_with(key, &[("others", &items.join(", ")), ("last", &last)])
 }
 
-pub fn verdict(feasibility: &Feasibility) -> &'static str {
+pub fn feasibility_name(feasibility: &Feasibility) -> &'static str {
     match feasibility {
         Feasibility::Possible(_) => tr!("given.possible"),
         Feasibility::Impossible(_) => tr!("given.impossible"),
@@ -57,7 +57,7 @@ pub fn verdict(feasibility: &Feasibility) -> &'static str {
 }
 
 /// Explains why the logs are impossible or not decided. Returns `None` if they are possible.
-pub fn reason(logs: &GivenLogs, feasibility: &Feasibility) -> Option<String> {
+pub fn explain_feasibility(logs: &GivenLogs, feasibility: &Feasibility) -> Option<String> {
     match feasibility {
         Feasibility::Possible(_) => None,
         Feasibility::NotDecided => Some(tr!("given.reason.limit").to_owned()),
@@ -78,7 +78,7 @@ pub fn history_line(history: &LogHistory, position: usize) -> HistoryLine {
 }
 
 /// Gives the result of an election briefly, as in "Yes: 3 of 5".
-pub fn tally(logs: &GivenLogs, candidate: usize) -> String {
+pub fn describe_tally(logs: &GivenLogs, candidate: usize) -> String {
     let key = if logs.is_electable(candidate) {
         key!("given.tally-yes")
     } else {
@@ -93,13 +93,13 @@ pub fn tally(logs: &GivenLogs, candidate: usize) -> String {
     )
 }
 
-pub fn election(logs: &GivenLogs, candidate: usize) -> String {
-    Notation::default().election(logs, candidate)
+pub fn describe_election(logs: &GivenLogs, candidate: usize) -> String {
+    Notation::default().describe_election(logs, candidate)
 }
 
 /// Explains one vote by comparing the last entries.
-pub fn vote(logs: &GivenLogs, voter: usize, candidate: usize) -> String {
-    Notation::default().vote(logs, voter, candidate)
+pub fn describe_vote(logs: &GivenLogs, voter: usize, candidate: usize) -> String {
+    Notation::default().describe_vote(logs, voter, candidate)
 }
 
 pub fn fate_name(fate: EntryFate) -> &'static str {
@@ -111,11 +111,11 @@ pub fn fate_name(fate: EntryFate) -> &'static str {
 }
 
 /// Explains an entry's fate by naming the leaders that decide it.
-pub fn fate(logs: &GivenLogs, entry: EntryId) -> String {
-    Notation::default().fate(logs, entry)
+pub fn describe_fate(logs: &GivenLogs, entry: EntryId) -> String {
+    Notation::default().describe_fate(logs, entry)
 }
 
 /// Describes the end of a run that demonstrates `goal`.
-pub fn outcome(goal: WatchGoal) -> String {
-    Notation::default().outcome(goal)
+pub fn describe_outcome(goal: DemonstrationGoal) -> String {
+    Notation::default().describe_outcome(goal)
 }

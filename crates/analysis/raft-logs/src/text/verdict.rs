@@ -1,6 +1,6 @@
 //! The sentences of a verdict, and of the assumptions behind it.
 
-use super::verdict;
+use super::feasibility_name;
 use crate::analysis::{EntryId, Feasibility, GivenLogs, Impossibility, LogVerdict};
 use crate::notation::Notation;
 use quorum_words::{key, tr, tr_with};
@@ -9,27 +9,31 @@ impl LogVerdict {
     /// Returns the verdict with its condition, without a full stop.
     pub fn heading(&self, logs: &GivenLogs) -> String {
         let n = logs.rows.len();
-        match (self.later_term, self.larger_cluster, &self.defects[..]) {
+        match (
+            self.later_term,
+            self.feasible_cluster_size,
+            &self.impossibilities[..],
+        ) {
             (Some(term), ..) => tr!("given.possible-later", term = term),
             (_, Some(size), _) => tr!("given.possible-larger", n = n, size = size),
             (.., [Impossibility::NoElections { .. }]) => tr!("given.impossible-with", n = n),
-            _ => verdict(&self.feasibility).to_owned(),
+            _ => feasibility_name(&self.feasibility).to_owned(),
         }
     }
 }
 
 impl Notation {
     /// Explains a verdict, with one paragraph for each defect and for its condition.
-    pub fn explain(&self, logs: &GivenLogs, verdict: &LogVerdict) -> Vec<String> {
+    pub fn explain_verdict(&self, logs: &GivenLogs, verdict: &LogVerdict) -> Vec<String> {
         let limit = (verdict.feasibility == Feasibility::NotDecided)
             .then(|| tr!("given.reason.limit").to_owned());
         let later = verdict
             .later_term
             .map(|term| tr!("given.reason.later", term = term - 1));
         let larger = verdict
-            .larger_cluster
+            .feasible_cluster_size
             .map(|size| tr!("given.reason.larger", size = size));
-        let defects = self.describe_defects(logs, &verdict.defects);
+        let defects = self.describe_defects(logs, &verdict.impossibilities);
         defects
             .into_iter()
             .chain([limit, later, larger].into_iter().flatten())
@@ -37,9 +41,9 @@ impl Notation {
     }
 
     /// Returns the explanation as one paragraph. It includes the heading if that names a larger cluster.
-    pub fn reason(&self, logs: &GivenLogs, verdict: &LogVerdict) -> String {
-        let mut paragraphs = self.explain(logs, verdict);
-        if verdict.larger_cluster.is_some() {
+    pub fn summarize_verdict(&self, logs: &GivenLogs, verdict: &LogVerdict) -> String {
+        let mut paragraphs = self.explain_verdict(logs, verdict);
+        if verdict.feasible_cluster_size.is_some() {
             paragraphs.insert(paragraphs.len() - 1, verdict.heading(logs) + ".");
         }
         paragraphs.join(" ")
@@ -88,7 +92,8 @@ impl Notation {
                 .iter()
                 .filter(|it| is_same_but_for_members(defect, **it));
             let is_marked = |row: &usize| {
-                cell.is_in(&logs.rows[*row]) && same_kind.clone().any(|it| it.marks(*row, cell))
+                cell.is_in(&logs.rows[*row])
+                    && same_kind.clone().any(|it| it.involves_entry(*row, cell))
             };
             logs.members().filter(is_marked).collect()
         };

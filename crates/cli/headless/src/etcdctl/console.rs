@@ -241,9 +241,9 @@ impl Console {
                     continue;
                 };
                 running.has_finished_startup |= is_ready_or_ended(&event);
-                let reaction = running.process.handle_event(index, &event);
+                let effects = running.process.handle_event(index, &event);
                 let world = self.world.as_mut().expect("the cluster has started");
-                running.apply_effects(world, reaction, &mut self.shell);
+                running.apply_effects(world, effects, &mut self.shell);
                 events.extend(world.take_trace());
                 break;
             }
@@ -253,19 +253,22 @@ impl Console {
     /// Records the member and cluster IDs in a response, so that their placeholders in the transcript (such as `<ID2>`)
     /// are numbered in order of first appearance.
     fn register_ids(&mut self, event: &ProgramEvent) {
-        let ProgramEvent::Answered { answer, .. } = event else {
+        let ProgramEvent::Answered {
+            answer: response, ..
+        } = event
+        else {
             return;
         };
-        let mut ids = vec![answer.header.member_id];
-        if let CallResponseBody::Members { member, members } = &answer.body {
+        let mut ids = vec![response.header.member_id];
+        if let CallResponseBody::Members { member, members } = &response.body {
             ids.extend(member.iter().map(|member| member.id));
             ids.extend(members.iter().map(|member| member.id));
         }
         for id in ids.into_iter().filter(|id| *id != 0) {
             intern_id(id, &mut self.seen_ids.members);
         }
-        if answer.header.cluster_id != 0 {
-            intern_id(answer.header.cluster_id, &mut self.seen_ids.clusters);
+        if response.header.cluster_id != 0 {
+            intern_id(response.header.cluster_id, &mut self.seen_ids.clusters);
         }
     }
 
@@ -297,8 +300,8 @@ impl Console {
                 LineResult::Done(printed, _) => output.append(printed),
                 LineResult::Clear | LineResult::Incomplete => {}
                 LineResult::Job(_) => self.shell.record_refusal(NO_JOB_CONTROL),
-                LineResult::Started(process, reaction) => {
-                    let running = self.spawn(CommandRecord::default(), process, reaction);
+                LineResult::Started(process, effects) => {
+                    let running = self.spawn(CommandRecord::default(), process, effects);
                     self.foreground = Some(running);
                     self.dispatch_events();
                     in_time = self.wait_until(seconds, |console| console.foreground_exited());
@@ -322,11 +325,11 @@ impl Console {
             pending = self.shell.advance();
         }
         record_output(&mut record, &output, self.shell.status());
-        let took = self.now().since(started);
+        let duration_us = self.now().since(started);
         if !in_time {
             record.interrupted_after_s = Some(seconds);
-        } else if took >= SLOW_COMMAND_US {
-            record.duration_s = Some((took + SECOND_US / 2) / SECOND_US);
+        } else if duration_us >= SLOW_COMMAND_US {
+            record.duration_s = Some((duration_us + SECOND_US / 2) / SECOND_US);
         }
         (record, error)
     }
@@ -347,7 +350,7 @@ impl Console {
         &mut self,
         record: CommandRecord,
         process: Box<Process>,
-        reaction: ProcessEffects,
+        effects: ProcessEffects,
     ) -> RunningCommand {
         let mut running = RunningCommand {
             record,
@@ -355,14 +358,14 @@ impl Console {
             ..RunningCommand::default()
         };
         let world = self.world.as_mut().expect("the cluster has started");
-        running.apply_effects(world, reaction, &mut self.shell);
+        running.apply_effects(world, effects, &mut self.shell);
         running
     }
 
     fn interrupt_foreground(&mut self) {
         if let (Some(running), Some(world)) = (&mut self.foreground, &mut self.world) {
-            let reaction = running.process.interrupt();
-            running.apply_effects(world, reaction, &mut self.shell);
+            let effects = running.process.interrupt();
+            running.apply_effects(world, effects, &mut self.shell);
         }
         self.dispatch_events();
     }
@@ -396,8 +399,8 @@ impl Console {
         // The whole here-document is available at once, and standard input then stays open.
         let open = source.stdin.is_some();
         match self.shell.enter_with_input(&line, &input, open) {
-            LineResult::Started(process, reaction) => {
-                let running = self.spawn(record, process, reaction);
+            LineResult::Started(process, effects) => {
+                let running = self.spawn(record, process, effects);
                 self.background.push((name.to_owned(), running));
                 self.dispatch_events();
                 let at = self.background.len() - 1;

@@ -8,7 +8,7 @@ use quorum_cluster::{
     Action, ClientSubcommand, EtcdVersion, Launch, Links, MemberInfo, default_name,
     default_peer_url, member_id,
 };
-use quorum_etcdctl::apply_etcd_flags_for;
+use quorum_etcdctl::apply_etcd_flags;
 use quorum_raft::NodeId;
 use std::time::Duration;
 
@@ -88,7 +88,7 @@ impl Console {
             self.etcd_version.unwrap_or_default(),
             ["--enable-v2".to_owned()],
         );
-        if self.enables_v2 && apply_etcd_flags_for(version, Launch::default(), &flags).is_err() {
+        if self.enables_v2 && apply_etcd_flags(version, Launch::default(), &flags).is_err() {
             return Err(format!(
                 "etcd {version} has no --enable-v2; remove it from @server, or use @etcd 3.5"
             ));

@@ -39,14 +39,14 @@ impl RunningCommand {
     pub fn apply_effects(
         &mut self,
         world: &mut World,
-        mut reaction: ProcessEffects,
+        mut effects: ProcessEffects,
         shell: &mut Shell,
     ) {
-        shell.record_effects(&reaction);
-        self.output.append(take(&mut reaction.output));
+        shell.record_effects(&effects);
+        self.output.append(take(&mut effects.output));
         let now = world.now();
-        self.wakes_at = reaction.sleep_us.map(|us| now.after(us)).or(self.wakes_at);
-        for change in &mut reaction.changes {
+        self.wakes_at = effects.sleep_us.map(|us| now.after(us)).or(self.wakes_at);
+        for change in &mut effects.data_changes {
             if let DataChange::Restore(restore) = change {
                 swap_cluster_token(&mut restore.token);
             }
@@ -61,11 +61,11 @@ impl RunningCommand {
         };
         let next = world.next_process_id();
         let act = |action| world.act(action);
-        for error in reaction.apply_to_cluster(&mut self.client_process_ids, next, start, act) {
+        for error in effects.apply_to_cluster(&mut self.client_process_ids, next, start, act) {
             shell.record_refusal(&describe(&error, world));
             self.fail(1, &describe(&error, world));
         }
-        if let Some((machine, launch)) = reaction.launch {
+        if let Some((machine, launch)) = effects.launch {
             let started = world.act(Action::Launch { machine, launch });
             let member = world.member_on_machine(machine);
             let failure = member.and_then(|member| Some((member.exit_code()?, member.failure()?)));
@@ -75,7 +75,7 @@ impl RunningCommand {
                 (Ok(()), None) => {}
             }
         }
-        self.exit_code = self.exit_code.or(reaction.exit);
+        self.exit_code = self.exit_code.or(effects.exit_code);
     }
 }
 

@@ -68,6 +68,6 @@ impl Printer {
 }
 
 fn fail_unsupported(format: Format) -> Result<(), StopReason> {
-    let why = format!("{} not supported as output format", format.name());
-    fail(exit::BAD_FEATURE, why)
+    let message = format!("{} not supported as output format", format.name());
+    fail(exit::BAD_FEATURE, message)
 }

@@ -31,9 +31,10 @@ pub(crate) fn connect(env: &Env) -> Result<&World, String> {
         return Ok(world);
     }
     let is_single_node = members.iter().all(|it| it.machine() == env.host_machine());
-    let why = if has_api_server(env.host_machine(), env) {
-        let why = kubelet::outage_reason(env).unwrap_or_else(|| "etcd has no quorum.".to_owned());
-        format!("the API server needs etcd, and {why}")
+    let reason = if has_api_server(env.host_machine(), env) {
+        let reason =
+            kubelet::outage_reason(env).unwrap_or_else(|| "etcd has no quorum.".to_owned());
+        format!("the API server needs etcd, and {reason}")
     } else {
         format!(
             "the API server is down: {MANIFEST_DIRECTORY} has no manifest for it. To start it, put kube-apiserver.yaml there."
@@ -52,7 +53,7 @@ pub(crate) fn connect(env: &Env) -> Result<&World, String> {
             " Real kubectl first waits for a minute. Once the API server begins to restart, the connection is refused or the TLS handshake times out.",
         )
     };
-    Err(format!("{error}\n{HINT_PREFIX}{why}{note}"))
+    Err(format!("{error}\n{HINT_PREFIX}{reason}{note}"))
 }
 
 fn has_api_server(machine: NodeId, env: &Env) -> bool {

@@ -23,7 +23,9 @@ impl KubectlArgs {
     /// command is still running, and `Err` once it has ended, even if it succeeded.
     pub fn handle_event(&self, event: &ProgramEvent, out: &mut Output) -> Result<(), StopReason> {
         let error = match event {
-            ProgramEvent::Answered { answer, .. } => match self.print_response(answer, out) {
+            ProgramEvent::Answered {
+                answer: response, ..
+            } => match self.print_response(response, out) {
                 Ok(()) => return Ok(()),
                 Err(error) => error,
             },

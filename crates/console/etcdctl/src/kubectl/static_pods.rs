@@ -49,7 +49,7 @@ pub(crate) fn run(args: &[String], env: &Env, out: &mut Output) -> Result<(), St
     let unsupported = || UNSUPPORTED_ERROR.to_owned();
     let options = OPTIONS
         .parse("kubectl", args)
-        .map_err(|why| format!("{why}. These commands work:\n{HELP}"))?;
+        .map_err(|message| format!("{message}. These commands work:\n{HELP}"))?;
     let words: Vec<&str> = options
         .operands
         .iter()

@@ -18,7 +18,7 @@ use pod::{Container, SEE_CONTAINER_LOG};
 use quorum_cluster::{Action, DataChange, Kubelet, Member};
 
 /// The `Kubelet::problem` after the files of a running etcd have disappeared.
-const DATA_GONE: &str = "its files were deleted or moved away while it was running. A real kubelet restarts it within a minute, with an empty database unless you have restored one by then. Here it waits until the directory has data again, or until `systemctl restart kubelet`.";
+const DATA_MISSING_PROBLEM: &str = "its files were deleted or moved away while it was running. A real kubelet restarts it within a minute, with an empty database unless you have restored one by then. Here it waits until the directory has data again, or until `systemctl restart kubelet`.";
 
 /// Applies changes to the manifests or the data directories. Returns no steps if there is nothing to do.
 pub(crate) fn sync(env: &mut Env) -> Vec<ServiceStep> {
@@ -42,7 +42,7 @@ pub(crate) fn sync(env: &mut Env) -> Vec<ServiceStep> {
     let is_deferred = pod_hash(&state) != known_hash;
     let note = "the kubelet is stopped, so etcd is unaffected until `systemctl start kubelet`.";
     let note = is_deferred.then(|| ServiceStep::Hint(note.to_owned()));
-    record(env, state).into_iter().chain(note).collect()
+    record_state(env, state).into_iter().chain(note).collect()
 }
 
 /// Returns a warning if the kubelet takes the Pod from another file although `etcd.yaml` exists.
@@ -68,7 +68,7 @@ pub(crate) fn stop(env: &mut Env) -> Vec<ServiceStep> {
     state.is_stopped = true;
     let note = "etcd keeps running, because stopping the kubelet doesn't stop its containers. To stop etcd, move its manifest away while the kubelet is running.";
     let note = is_etcd_running(env).then(|| ServiceStep::Hint(note.to_owned()));
-    record(env, state).into_iter().chain(note).collect()
+    record_state(env, state).into_iter().chain(note).collect()
 }
 
 /// Starts or restarts the kubelet's service. It starts etcd if that is down, but doesn't restart an unchanged Pod.
@@ -94,10 +94,12 @@ pub(crate) fn exit_without_data(env: &mut Env) -> Vec<ServiceStep> {
         return Vec::new();
     };
     let member = member.id();
-    (state.launch, state.problem) = (None, DATA_GONE.to_owned());
-    let mut steps = record(env, state);
+    (state.launch, state.problem) = (None, DATA_MISSING_PROBLEM.to_owned());
+    let mut steps = record_state(env, state);
     steps.push(ServiceStep::Act(Action::Crash { member }));
-    steps.push(ServiceStep::Hint(format!("etcd is down: {DATA_GONE}")));
+    steps.push(ServiceStep::Hint(format!(
+        "etcd is down: {DATA_MISSING_PROBLEM}"
+    )));
     steps
 }
 
@@ -113,7 +115,7 @@ pub(crate) fn move_open_data_dir(env: &mut Env, to: String) -> Vec<ServiceStep> 
         .is_some_and(|launch| launch.data_dir == to);
     let note = (!is_back).then(|| ServiceStep::Hint(moved_while_running(&to)));
     let moved = ServiceStep::Act(Action::MoveDataDir { member, to });
-    record(env, state)
+    record_state(env, state)
         .into_iter()
         .chain([moved])
         .chain(note)
@@ -155,13 +157,13 @@ fn reconcile(env: &mut Env, mut state: Kubelet, has_just_started: bool) -> Vec<S
     let was_running = is_etcd_running(env);
     let is_due = match &container {
         _ if hash != state.pod_hash => true,
-        Err(why) => !was_running && *why != state.problem,
+        Err(error) => !was_running && *error != state.problem,
         Ok(container) => !was_running && (has_just_started || can_recover(env, &state, container)),
     };
     if !is_due {
         let is_changed = known_state(env).as_ref() != Some(&state);
         return if is_changed {
-            record(env, state)
+            record_state(env, state)
         } else {
             Vec::new()
         };
@@ -170,13 +172,13 @@ fn reconcile(env: &mut Env, mut state: Kubelet, has_just_started: bool) -> Vec<S
     state.launch = container.as_ref().ok().map(|found| found.launch.clone());
     state.problem = container.as_ref().err().cloned().unwrap_or_default();
     let is_removed = !has_etcd_manifest(&state);
-    let mut steps = record(env, state);
+    let mut steps = record_state(env, state);
     steps.push(ServiceStep::Stop);
     match (pod, container) {
         (Ok(pod), Ok(container)) => steps.extend(start_steps(env, &pod, container, was_running)),
-        (Err(_), Err(why)) if is_removed && was_running => {
+        (Err(_), Err(error)) if is_removed && was_running => {
             steps.push(ServiceStep::Hint(format!(
-                "the kubelet stopped etcd: {why}"
+                "the kubelet stopped etcd: {error}"
             )));
         }
         // The restart fails, which shows the reason in the cluster view too.
@@ -189,7 +191,7 @@ fn reconcile(env: &mut Env, mut state: Kubelet, has_just_started: bool) -> Vec<S
 fn can_recover(env: &Env, state: &Kubelet, container: &Container) -> bool {
     let data_dir = &container.launch.data_dir;
     match state.launch {
-        None => state.problem != DATA_GONE || env.has_data_dir(data_dir),
+        None => state.problem != DATA_MISSING_PROBLEM || env.has_data_dir(data_dir),
         Some(_) => {
             let member = env.host_member();
             member.is_some_and(|member| member.failure().is_some()) && env.is_new_data_dir(data_dir)
@@ -238,7 +240,7 @@ fn known_state(env: &Env) -> Option<Kubelet> {
 }
 
 /// Makes `state` the kubelet's state, and returns the step that stores it in the simulation.
-fn record(env: &mut Env, state: Kubelet) -> Vec<ServiceStep> {
+fn record_state(env: &mut Env, state: Kubelet) -> Vec<ServiceStep> {
     if env.is_kubelet_recorded() && env.kubelet() == Some(&state) {
         return Vec::new();
     }

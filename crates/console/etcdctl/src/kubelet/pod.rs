@@ -55,11 +55,12 @@ impl Pod {
                 Ok(_) if path == ETCD_MANIFEST => {
                     problem = format!("{path} must have the metadata.name etcd in this console.");
                 }
-                Err(why) if name.contains("etcd") && why.ends_with(yaml::NO_ALIASES) => {
-                    problem = format!("{path}, {why}.");
+                Err(reason) if name.contains("etcd") && reason.ends_with(yaml::NO_ALIASES) => {
+                    problem = format!("{path}, {reason}.");
                 }
-                Err(why) if name.contains("etcd") => {
-                    problem = format!("the kubelet can't parse {path}: {why}. {SEE_KUBELET_LOG}");
+                Err(reason) if name.contains("etcd") => {
+                    problem =
+                        format!("the kubelet can't parse {path}: {reason}. {SEE_KUBELET_LOG}");
                 }
                 _ => {}
             }
@@ -79,26 +80,28 @@ impl Pod {
     /// Returns the reason why the container doesn't start, and where to look.
     pub(super) fn container(&self, env: &Env) -> Result<Container, String> {
         let path = &self.path;
-        let rejected = |why| {
-            format!("the kubelet can't start the Pod: {why}. Check {path}. {SEE_KUBELET_LOG}")
+        let rejected = |reason| {
+            format!("the kubelet can't start the Pod: {reason}. Check {path}. {SEE_KUBELET_LOG}")
         };
-        let exits = |why| format!("it exits with: {why}. Check {path}. {SEE_CONTAINER_LOG}");
+        let exits = |reason| format!("it exits with: {reason}. Check {path}. {SEE_CONTAINER_LOG}");
         let mounts = Mounts::resolve(&self.definition["spec"], env).map_err(rejected)?;
         let args = self.etcd_args().map_err(rejected)?;
         self.check_supported(env)
-            .map_err(|why| format!("{why}. Check {path}."))?;
+            .map_err(|reason| format!("{reason}. Check {path}."))?;
         let mut launch = match parse_command(&args, &env.without_variables()) {
             Ok(EtcdCommand::Start(machine, launch, _)) if machine == env.host_machine() => *launch,
             Ok(EtcdCommand::Start(..)) => {
                 return Err(exits("the URLs belong to another machine".to_owned()));
             }
             Ok(EtcdCommand::Print(_)) => return Err(exits("its version or help text".to_owned())),
-            Err((_, why)) => return Err(exits(why.lines().next().unwrap_or_default().to_owned())),
+            Err((_, reason)) => {
+                return Err(exits(reason.lines().next().unwrap_or_default().to_owned()));
+            }
         };
         tls::check(&args, &mounts, env).map_err(|problem| match problem {
-            TlsProblem::Exits(why) => exits(why),
-            TlsProblem::Untrusted(why) => format!(
-                "{why}. Real etcd would start, but TLS handshakes would fail; this console keeps it down instead. Check {path}."
+            TlsProblem::Exits(reason) => exits(reason),
+            TlsProblem::Untrusted(reason) => format!(
+                "{reason}. Real etcd would start, but TLS handshakes would fail; this console keeps it down instead. Check {path}."
             ),
         })?;
         let inside = absolute(&launch.data_dir);

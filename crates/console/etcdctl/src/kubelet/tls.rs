@@ -48,7 +48,7 @@ pub(super) fn check(args: &[String], mounts: &Mounts, env: &Env) -> Result<(), T
             untrusted = Some(format!("--{prefix}trusted-ca-file must be etcd's ca.crt"));
         }
     }
-    untrusted.map_or(Ok(()), |why| Err(TlsProblem::Untrusted(why)))
+    untrusted.map_or(Ok(()), |reason| Err(TlsProblem::Untrusted(reason)))
 }
 
 /// Returns the last value of the flag `name` in valid arguments: `true` if it has none, and empty if it is absent.

@@ -40,7 +40,7 @@ impl Mounts {
             let path = check_host_path(&volume["hostPath"], env);
             mounts.push(Mount {
                 container_path,
-                host_path: path.map_err(|why| format!("volume {name:?}: {why}"))?,
+                host_path: path.map_err(|reason| format!("volume {name:?}: {reason}"))?,
                 is_read_only: is_true(&mount["readOnly"]),
             });
         }
@@ -79,7 +79,7 @@ fn check_names(volumes: &[Value]) -> Result<(), String> {
             && name
                 .chars()
                 .all(|c| matches!(c, 'a'..='z' | '0'..='9' | '-'));
-        let why = if name.is_empty() {
+        let reason = if name.is_empty() {
             "Required value".to_owned()
         } else if !is_label {
             format!(
@@ -90,7 +90,7 @@ fn check_names(volumes: &[Value]) -> Result<(), String> {
         } else {
             continue;
         };
-        return Err(format!("spec.volumes[{index}].name: {why}"));
+        return Err(format!("spec.volumes[{index}].name: {reason}"));
     }
     Ok(())
 }

@@ -15,10 +15,10 @@ pub(super) const NO_ALIASES: &str = "this console does not support YAML aliases"
 /// Returns a message that quotes the line at which parsing failed.
 pub(super) fn parse(text: &str) -> Result<Value, String> {
     let mut parser = Parser::new_from_str(text);
-    let document = read_node(&mut parser, 0).map_err(|(line, why)| {
+    let document = read_node(&mut parser, 0).map_err(|(line, error)| {
         match text.lines().nth(line.saturating_sub(1)).map(str::trim) {
-            Some(quoted) if !quoted.is_empty() => format!("line {line} ({quoted}): {why}"),
-            _ => format!("line {line}: {why}"),
+            Some(quoted) if !quoted.is_empty() => format!("line {line} ({quoted}): {error}"),
+            _ => format!("line {line}: {error}"),
         }
     })?;
     Ok(document.unwrap_or_default())
@@ -31,7 +31,8 @@ fn read_node(
 ) -> Result<Option<Value>, (usize, String)> {
     loop {
         let token = parser.next_token();
-        let (event, at) = token.map_err(|why| (why.marker().line(), why.info().to_owned()))?;
+        let (event, at) =
+            token.map_err(|error| (error.marker().line(), error.info().to_owned()))?;
         return Ok(Some(match event {
             Event::Nothing | Event::StreamStart | Event::DocumentStart => continue,
             Event::StreamEnd | Event::DocumentEnd | Event::SequenceEnd | Event::MappingEnd => {

@@ -31,7 +31,7 @@ impl Aliases {
         }
         let mut code = 0;
         for arg in args {
-            let why = match (arg.split_once('='), self.0.get(arg)) {
+            let message = match (arg.split_once('='), self.0.get(arg)) {
                 (Some((name, text)), _) if is_alias_name(name) => {
                     self.0.insert(name.to_owned(), text.to_owned());
                     continue;
@@ -43,7 +43,7 @@ impl Aliases {
                 (Some((name, _)), _) if !name.is_empty() => format!("`{name}': invalid alias name"),
                 _ => format!("{arg}: not found"),
             };
-            out.eprintln(&format!("alias: {why}"));
+            out.eprintln(&format!("alias: {message}"));
             code = 1;
         }
         Ok(code)

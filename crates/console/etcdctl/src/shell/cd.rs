@@ -12,8 +12,8 @@ pub(super) fn run(args: &[String], env: &mut Env, out: &mut Output) -> Result<u8
     let operands = OPTIONS.parse("cd", args)?.operands;
     let target = match find_target(&operands, env) {
         Ok(target) => target,
-        Err(why) => {
-            out.eprintln(&format!("cd: {why}"));
+        Err(error) => {
+            out.eprintln(&format!("cd: {error}"));
             return Ok(1);
         }
     };

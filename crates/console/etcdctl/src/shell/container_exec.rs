@@ -77,8 +77,8 @@ pub(super) enum ExecError {
 }
 
 impl From<String> for ExecError {
-    fn from(why: String) -> Self {
-        ExecError::Unsupported(why)
+    fn from(message: String) -> Self {
+        ExecError::Unsupported(message)
     }
 }
 
@@ -111,7 +111,7 @@ pub(super) fn docker(
         [dashes, command @ ..] if dashes == "--" && engine == "nerdctl" => command,
         command => command,
     };
-    let member = find_member(container, env).map_err(|why| format!("{engine}: {why}"))?;
+    let member = find_member(container, env).map_err(|message| format!("{engine}: {message}"))?;
     if let Some(member) = member.filter(|member| member.server().is_none()) {
         return fail(
             1,
@@ -187,21 +187,21 @@ pub(super) fn crictl(args: &[String], env: &Env) -> Result<ContainerCommand, Exe
         let (id, command) = split_container("crictl", "$(crictl ps --name etcd -q)", rest)?;
         let has_id = |member: &&Member| full_container_id(member).starts_with(id);
         let Some(member) = env.members().find(has_id) else {
-            let why = format!(
+            let message = format!(
                 "rpc error: code = NotFound desc = failed to find container {} in store: not found",
                 quote(id.as_bytes())
             );
             return fail(
                 1,
-                &crictl_error(id, &why),
+                &crictl_error(id, &message),
                 &format!("crictl exec takes a container ID: {USAGE}"),
             );
         };
         (member, id.to_owned(), command)
     };
     if member.server().is_none() {
-        let why = "rpc error: code = Unknown desc = container is in CONTAINER_EXITED state";
-        return fail(1, &crictl_error(&id, why), &member_down_hint(member));
+        let message = "rpc error: code = Unknown desc = container is in CONTAINER_EXITED state";
+        return fail(1, &crictl_error(&id, message), &member_down_hint(member));
     }
     if let Some((error, hint)) = check_program(
         command,
@@ -231,8 +231,8 @@ fn find_filtered<'a>(options: &ParsedArgs<'_>, env: &'a Env) -> Result<&'a Membe
     }
 }
 
-fn crictl_error(id: &str, why: &str) -> String {
-    format!("FATA[0000] execing command in container {id}: {why}")
+fn crictl_error(id: &str, message: &str) -> String {
+    format!("FATA[0000] execing command in container {id}: {message}")
 }
 
 /// Parses the arguments of a `kubectl` command that has the subcommand `exec`.
@@ -359,7 +359,7 @@ fn check_program(command: &[String], prefix: &str, env: &Env) -> Option<(String,
         let version = env.etcd_version().minor();
         format!("the etcd {version} image contains only etcd, etcdctl and etcdutl, and no shell")
     };
-    let why = if program.contains('/') {
+    let message = if program.contains('/') {
         format!("stat {program}: no such file or directory")
     } else {
         "executable file not found in $PATH".to_owned()
@@ -367,7 +367,7 @@ fn check_program(command: &[String], prefix: &str, env: &Env) -> Option<(String,
     let program = quote(program.as_bytes());
     Some((
         format!(
-            "OCI runtime exec failed: exec failed: unable to start container process: exec: {program}: {why}"
+            "OCI runtime exec failed: exec failed: unable to start container process: exec: {program}: {message}"
         ),
         format!("{advice}. Run etcdctl directly: {prefix} etcdctl …"),
     ))

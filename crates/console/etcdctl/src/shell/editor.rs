@@ -44,7 +44,7 @@ impl Shell {
         program: &str,
         args: &[String],
     ) -> Result<LineResult, ExitError> {
-        let failed = |why: &str| (1, format!("{program}: {why}"));
+        let failed = |reason: &str| (1, format!("{program}: {reason}"));
         if !self.has_editor || self.is_capturing() {
             return Err(failed(
                 "there is no terminal here; change the file with sed -i",
@@ -59,12 +59,12 @@ impl Shell {
             }
         };
         let text = if self.env.path_exists(path) {
-            read_file(path, &self.env).map_err(|why| failed(&why))?
+            read_file(path, &self.env).map_err(|reason| failed(&reason))?
         } else {
             String::new()
         };
-        if let Some(why) = self.env.unwritable_reason(path) {
-            return Err(failed(&format!("{path}: {why}")));
+        if let Some(reason) = self.env.unwritable_reason(path) {
+            return Err(failed(&format!("{path}: {reason}")));
         }
         let path = self.env.resolve(path);
         self.edited_file = Some(EditedFile { path, text });

@@ -13,15 +13,15 @@ use std::mem::take;
 pub struct ProcessEffects {
     pub output: Output,
     /// The simulated client programs to start, in order. They get consecutive IDs, counted from 0 for each command.
-    pub start: Vec<Program>,
+    pub programs_to_start: Vec<Program>,
     /// Inputs to send to client programs, each with the program's ID.
     pub inputs: Vec<(usize, cluster::Input)>,
     /// The IDs of the client programs to interrupt.
-    pub interrupt: Vec<usize>,
+    pub programs_to_interrupt: Vec<usize>,
     /// The snapshot files that the process has written, with their paths.
-    pub files: Vec<(String, SnapshotFile)>,
+    pub snapshot_files: Vec<(String, SnapshotFile)>,
     /// The changes to apply to members' data directories and certificates.
-    pub changes: Vec<DataChange>,
+    pub data_changes: Vec<DataChange>,
     /// A request to start an etcd member: the machine and the launch configuration.
     pub launch: Option<(NodeId, Box<Launch>)>,
     /// The stdout captured for a `$(…)`, pipe or file; stored by
@@ -30,7 +30,7 @@ pub struct ProcessEffects {
     /// The duration of a `sleep` command in microseconds, after which the caller ends the process.
     pub sleep_us: Option<u64>,
     /// The exit status, if the process has exited.
-    pub exit: Option<u8>,
+    pub exit_code: Option<u8>,
 }
 
 impl ProcessEffects {
@@ -47,23 +47,23 @@ impl ProcessEffects {
         mut act: impl FnMut(Action) -> Result<(), ActionError>,
     ) -> Vec<ActionError> {
         let mut errors = Vec::new();
-        for program in take(&mut self.start) {
+        for program in take(&mut self.programs_to_start) {
             match act(run(program)) {
                 Ok(()) => {
                     programs.push(next);
                     next.0 += 1;
                 }
-                Err(why) => errors.push(why),
+                Err(error) => errors.push(error),
             }
         }
-        for change in take(&mut self.changes).into_iter().map(Box::new) {
+        for change in take(&mut self.data_changes).into_iter().map(Box::new) {
             errors.extend(act(Action::Data { change }).err());
         }
         let fed = self.inputs.drain(..).filter_map(|(number, input)| {
             let run = *programs.get(number)?;
             Some(Action::Feed { run, input })
         });
-        let stopped = self.interrupt.iter().filter_map(|number| {
+        let stopped = self.programs_to_interrupt.iter().filter_map(|number| {
             let run = *programs.get(*number)?;
             Some(Action::Interrupt { run })
         });

@@ -89,7 +89,7 @@ impl Shell {
                     saved_stdin,
                     ..Scope::default()
                 }),
-                Err(why) => Some(self.fail_unsupported(&why, 1)),
+                Err(message) => Some(self.fail_unsupported(&message, 1)),
             };
         }
         let mut source = streams;
@@ -106,14 +106,14 @@ impl Shell {
         }
         let mut pipe = match Pipe::new(source, &filters, outer, &self.env) {
             Ok(pipe) => pipe,
-            Err((code, why)) => return Some(self.fail_unsupported(&why, code)),
+            Err((code, message)) => return Some(self.fail_unsupported(&message, code)),
         };
         if is_filter && open && pipe.awaits_input() {
-            let why = format!("{} needs a file or piped input", words[0]);
-            return Some(self.fail_unsupported(&why, 1));
+            let message = format!("{} needs a file or piped input", words[0]);
+            return Some(self.fail_unsupported(&message, 1));
         }
-        if let Some(why) = &pipe.refusal {
-            self.record_refusal(why);
+        if let Some(message) = &pipe.refusal {
+            self.record_refusal(message);
         }
         let result = if let Some(failure) = failure {
             failure
@@ -124,7 +124,7 @@ impl Shell {
         } else {
             match self.run_simple_command(words, clean_env, &input, open) {
                 Ok(result) => result,
-                Err((code, why)) => self.fail_unsupported(&why, code),
+                Err((code, message)) => self.fail_unsupported(&message, code),
             }
         };
         if let Some(saved) = saved_definitions {
@@ -141,9 +141,9 @@ impl Shell {
                 let output = pipe.filter_output(output, &mut exit);
                 self.finish(output, exit.unwrap_or(code))
             }
-            LineResult::Started(mut process, reaction) if !pipe.is_passthrough() => {
-                let reaction = process.pipe_into(pipe, reaction);
-                LineResult::Started(process, reaction)
+            LineResult::Started(mut process, effects) if !pipe.is_passthrough() => {
+                let effects = process.pipe_into(pipe, effects);
+                LineResult::Started(process, effects)
             }
             result => result,
         })
@@ -170,7 +170,7 @@ impl Shell {
         input: &str,
         open: bool,
     ) -> Result<LineResult, ExitError> {
-        let failed = |why: String| (1, why);
+        let failed = |message: String| (1, message);
         let (assigned, words) = words.split_at(count_assignments(&words));
         let [program, args @ ..] = words else {
             for (name, value) in assignments(assigned) {
@@ -187,13 +187,13 @@ impl Shell {
         match program.as_str() {
             "etcdctl" | "etcdutl" | "kubectl" => {
                 let env = self.child_env(clean_env, assigned);
-                let (process, reaction) = Process::start(words.to_vec(), env, input, open);
-                return Ok(match reaction.exit {
-                    Some(code) if reaction.changes.is_empty() => {
-                        self.record_effects(&reaction);
-                        LineResult::Done(reaction.output, code)
+                let (process, effects) = Process::start(words.to_vec(), env, input, open);
+                return Ok(match effects.exit_code {
+                    Some(code) if effects.data_changes.is_empty() => {
+                        self.record_effects(&effects);
+                        LineResult::Done(effects.output, code)
                     }
-                    _ => LineResult::Started(Box::new(process), reaction),
+                    _ => LineResult::Started(Box::new(process), effects),
                 });
             }
             "etcd" => {
@@ -201,7 +201,7 @@ impl Shell {
                     match etcd_flags::parse_command(args, &self.child_env(clean_env, assigned)) {
                         Ok(command) => command,
                         // etcd itself rejects most bad flags, which is not a refusal by the console.
-                        Err((code, why)) => return Ok(self.fail(&why, code)),
+                        Err((code, message)) => return Ok(self.fail(&message, code)),
                     };
                 match command {
                     EtcdCommand::Start(machine, launch, ignored) => {
@@ -209,12 +209,12 @@ impl Shell {
                             let ignored = ignored.join(", --");
                             out.eprintln(&format!("ignored by the simulator: --{ignored}"));
                         }
-                        let reaction = ProcessEffects {
+                        let effects = ProcessEffects {
                             output: out,
                             launch: Some((machine, launch)),
                             ..ProcessEffects::default()
                         };
-                        return Ok(exit_with_effects(reaction, 0));
+                        return Ok(exit_with_effects(effects, 0));
                     }
                     EtcdCommand::Print(text) => out.println(&text),
                 }
@@ -252,8 +252,8 @@ impl Shell {
                     match self.env.unwritable_reason(path) {
                         _ if path == "/dev/null" => {}
                         None => self.env.write_file(path, input, appends),
-                        Some(why) => {
-                            out.eprintln(&format!("tee: {path}: {why}"));
+                        Some(message) => {
+                            out.eprintln(&format!("tee: {path}: {message}"));
                             code = 1;
                         }
                     }
@@ -270,12 +270,12 @@ impl Shell {
                 return Ok(self.finish_with_data_changes(out, 0, changes));
             }
             "sleep" => {
-                let reaction = ProcessEffects {
+                let effects = ProcessEffects {
                     sleep_us: Some(utilities::parse_sleep_us(args).map_err(failed)?),
                     ..ProcessEffects::default()
                 };
                 // The caller ends the process once the time has elapsed.
-                return Ok(LineResult::Started(Box::default(), reaction));
+                return Ok(LineResult::Started(Box::default(), effects));
             }
             "jobs" | "fg" | "bg" | "kill" => {
                 let job = job_control::parse(program, args).map_err(failed)?;
@@ -283,8 +283,10 @@ impl Shell {
             }
             "date" => {
                 let env = self.child_env(clean_env, assigned);
-                let why = "date: not available in a command started by another command";
-                let now = env.time_of_day().ok_or_else(|| failed(why.to_owned()))?;
+                let message = "date: not available in a command started by another command";
+                let now = env
+                    .time_of_day()
+                    .ok_or_else(|| failed(message.to_owned()))?;
                 out.println(&date(args, now, env.getenv("TZ")).map_err(failed)?);
             }
             engine if CONTAINER_CLIS.contains(&engine) => {
@@ -348,8 +350,8 @@ impl Shell {
                 } else {
                     format!("Available commands: {}", COMMAND_NAMES.join(", "))
                 };
-                let why = format!("{other}: command not found. {advice}");
-                return Err((EXIT_NOT_FOUND, why));
+                let message = format!("{other}: command not found. {advice}");
+                return Err((EXIT_NOT_FOUND, message));
             }
         }
         Ok(self.finish(out, 0))
@@ -361,17 +363,17 @@ impl Shell {
         &mut self,
         output: Output,
         code: u8,
-        changes: Vec<DataChange>,
+        data_changes: Vec<DataChange>,
     ) -> LineResult {
-        if changes.is_empty() {
+        if data_changes.is_empty() {
             return self.finish(output, code);
         }
-        let reaction = ProcessEffects {
+        let effects = ProcessEffects {
             output,
-            changes,
+            data_changes,
             ..ProcessEffects::default()
         };
-        exit_with_effects(reaction, code)
+        exit_with_effects(effects, code)
     }
 
     fn export(&mut self, args: &[String], out: &mut Output) {
@@ -395,7 +397,13 @@ impl Shell {
 
 /// Wraps the output and side effects of a finished command in a [`LineResult`], so that the shell's caller applies
 /// them. `code` is the command's exit status.
-fn exit_with_effects(reaction: ProcessEffects, code: u8) -> LineResult {
-    let (process, exit) = (Box::new(Process::already_exited(code)), Some(code));
-    LineResult::Started(process, ProcessEffects { exit, ..reaction })
+fn exit_with_effects(effects: ProcessEffects, code: u8) -> LineResult {
+    let (process, exit_code) = (Box::new(Process::already_exited(code)), Some(code));
+    LineResult::Started(
+        process,
+        ProcessEffects {
+            exit_code,
+            ..effects
+        },
+    )
 }

@@ -98,18 +98,18 @@ impl ExpandedCommand {
                     *if *fd == 2 { err } else { out } = to;
                     return Ok(());
                 }
-                let obstacle = expander.env.unwritable_reason(&path);
-                let why = if *fd == 2 {
+                let unwritable_reason = expander.env.unwritable_reason(&path);
+                let reason = if *fd == 2 {
                     "stderr can go to a file only together with stdout: > FILE 2>&1".to_owned()
                 } else if *err == Sink::Stdout {
                     "put > FILE before 2>&1, or stderr will not go to the file".into()
-                } else if let Some(why) = obstacle {
-                    return Err(ExpandError::BadFile(format!("{path}: {why}")));
+                } else if let Some(reason) = unwritable_reason {
+                    return Err(ExpandError::BadFile(format!("{path}: {reason}")));
                 } else {
                     self.output_file = Some((expander.env.resolve(&path), *appends));
                     return Ok(());
                 };
-                return Err(ExpandError::Invalid(why));
+                return Err(ExpandError::Invalid(reason));
             }
         }
         Ok(())

@@ -88,10 +88,10 @@ struct FileUtility<'a> {
 }
 
 impl FileUtility<'_> {
-    fn print_error(&mut self, why: &str) {
+    fn print_error(&mut self, reason: &str) {
         self.result
             .out
-            .eprintln(&format!("{}: {why}", self.program));
+            .eprintln(&format!("{}: {reason}", self.program));
     }
 
     fn is_recursive(&self) -> bool {
@@ -100,17 +100,17 @@ impl FileUtility<'_> {
 
     fn make_directory(&mut self, name: &str) {
         let parents = self.parsed.has('p');
-        let why = match self.env.unwritable_reason(name.trim_end_matches('/')) {
+        let reason = match self.env.unwritable_reason(name.trim_end_matches('/')) {
             _ if parents && self.env.is_directory(name) => return,
             _ if self.env.path_exists(name) => "File exists",
-            Some(why) if !parents || why != NO_SUCH_FILE => why,
+            Some(reason) if !parents || reason != NO_SUCH_FILE => reason,
             _ => return self.env.make_directory(name),
         };
-        self.print_error(&format!("cannot create directory '{name}': {why}"));
+        self.print_error(&format!("cannot create directory '{name}': {reason}"));
     }
 
     fn remove(&mut self, name: &str) {
-        let why = if self.env.path_exists(name) {
+        let reason = if self.env.path_exists(name) {
             if self.env.resolve(name) == "/" {
                 "it is the root directory"
             } else if ends_in_dots(name) {
@@ -132,7 +132,7 @@ impl FileUtility<'_> {
         } else {
             NO_SUCH_FILE
         };
-        self.print_error(&format!("cannot remove '{name}': {why}"));
+        self.print_error(&format!("cannot remove '{name}': {reason}"));
     }
 
     /// Copies or moves `from` to `to`, or into `to` if that is a directory.
@@ -145,7 +145,7 @@ impl FileUtility<'_> {
                 .resolve(&format!("{target}/{}", split_parent(&source).1));
         }
         let is_directory = self.env.is_directory(&source);
-        let obstacle = if to.ends_with('/') && !is_directory && !self.env.is_directory(to) {
+        let write_error = if to.ends_with('/') && !is_directory && !self.env.is_directory(to) {
             Some("Not a directory")
         } else if self.program == "mv" && ends_in_dots(from) {
             return self.print_error(&format!(
@@ -160,17 +160,17 @@ impl FileUtility<'_> {
         } else {
             self.env.unwritable_reason(&target)
         };
-        let why = if !self.env.path_exists(&source) {
+        let reason = if !self.env.path_exists(&source) {
             format!("cannot stat '{from}': {NO_SUCH_FILE}")
         } else if is_directory && self.program == "cp" && !self.is_recursive() {
             format!("-r not specified; omitting directory '{from}'")
         } else if is_within(&target, &source) {
             format!("cannot copy or move '{from}' into itself")
-        } else if let Some(why) = obstacle.filter(|_| !self.env.is_directory(&target)) {
+        } else if let Some(reason) = write_error.filter(|_| !self.env.is_directory(&target)) {
             match (self.program, is_directory) {
-                ("mv", _) => format!("cannot move '{from}' to '{to}': {why}"),
-                (_, true) => format!("cannot create directory '{to}': {why}"),
-                (_, false) => format!("cannot create regular file '{to}': {why}"),
+                ("mv", _) => format!("cannot move '{from}' to '{to}': {reason}"),
+                (_, true) => format!("cannot create directory '{to}': {reason}"),
+                (_, false) => format!("cannot create regular file '{to}': {reason}"),
             }
         } else if self.program == "mv"
             && is_directory
@@ -193,7 +193,7 @@ impl FileUtility<'_> {
                 "this console copies only text files, snapshots, certificates and whole data directories, and can't move or change kubeadm's certificates: '{from}'"
             )
         };
-        self.print_error(&why);
+        self.print_error(&reason);
     }
 
     /// Copies `source` to `target`, then removes `source` for `mv`. Returns `false` if that isn't supported.

@@ -4,7 +4,7 @@ use super::alias::Aliases;
 use super::command_form::CommandForm;
 use super::expand::{ExpandError, Expander};
 use super::expanded_command::{ExpandedCommand, expand_command};
-use super::refusal::{find_refusal, summary};
+use super::refusal::{find_refusal, first_sentence};
 use super::streams::Redirections;
 use super::wrappers::strip_wrappers;
 use super::{EXIT_USAGE, JobCommand, LineResult, Shell};
@@ -111,11 +111,11 @@ impl Shell {
             };
             self.services.is_kubelet_due = true;
             let Some(step) = scope.steps.pop_front() else {
-                if let Some((why, code)) = scope.unsupported_error.take() {
+                if let Some((message, code)) = scope.unsupported_error.take() {
                     self.abort_line();
-                    self.record_refusal(&why);
+                    self.record_refusal(&message);
                     out.eprintln(&format!(
-                        "skipped the rest of the line: a command in $(…) could not run ({why})"
+                        "skipped the rest of the line: a command in $(…) could not run ({message})"
                     ));
                     return self.finish(out, code);
                 }
@@ -133,14 +133,14 @@ impl Shell {
                         out.append(output)
                     }
                 }
-                Some(LineResult::Started(mut process, mut reaction)) => {
+                Some(LineResult::Started(mut process, mut effects)) => {
                     if self.is_capturing() {
-                        reaction = process.capture_output(reaction);
+                        effects = process.capture_output(effects);
                         self.last_is_background = false;
                     }
-                    out.append(std::mem::take(&mut reaction.output));
-                    reaction.output = out;
-                    return LineResult::Started(process, reaction);
+                    out.append(std::mem::take(&mut effects.output));
+                    effects.output = out;
+                    return LineResult::Started(process, effects);
                 }
                 // Return the output so far first, and requeue this step.
                 Some(LineResult::Clear) if !out.chunks.is_empty() => {
@@ -202,9 +202,11 @@ impl Shell {
 
     /// Makes a running `$(…)` abort the command line when it ends, because one of its commands could not run. The outer
     /// command would otherwise run with an empty value instead of the real output.
-    pub(super) fn fail_substitution(&mut self, why: &str, code: u8) {
+    pub(super) fn fail_substitution(&mut self, message: &str, code: u8) {
         if let Some(scope) = self.current_substitution() {
-            scope.unsupported_error.get_or_insert((summary(why), code));
+            scope
+                .unsupported_error
+                .get_or_insert((first_sentence(message), code));
         }
     }
 
@@ -284,7 +286,7 @@ impl Shell {
                 self.prepend_step(ScopeStep::Xargs(left, Some(failed)));
                 let kind = match strip_wrappers(words, &self.env) {
                     Ok(inner) => inner.form,
-                    Err(why) => return Some(self.fail_unsupported(&why, EXIT_USAGE)),
+                    Err(message) => return Some(self.fail_unsupported(&message, EXIT_USAGE)),
                 };
                 let typed = match &kind {
                     CommandForm::Simple(words, _) => {
@@ -343,17 +345,17 @@ impl Shell {
                 self.status = if values.is_empty() { 0 } else { self.status };
                 self.run_pipeline(commands, pipeline.background)
             }
-            Err(ExpandError::BadFile(why)) if find_refusal(&why).is_none() => {
-                Some(self.fail(&why, 1))
+            Err(ExpandError::BadFile(message)) if find_refusal(&message).is_none() => {
+                Some(self.fail(&message, 1))
             }
-            Err(ExpandError::Invalid(why) | ExpandError::BadFile(why)) => {
-                Some(self.fail_unsupported(&why, 1))
+            Err(ExpandError::Invalid(message) | ExpandError::BadFile(message)) => {
+                Some(self.fail_unsupported(&message, 1))
             }
             Err(ExpandError::NeedsSubstitution(_)) if values.len() >= MAX_SUBSTITUTIONS => {
-                let why = format!(
+                let message = format!(
                     "this console allows at most {MAX_SUBSTITUTIONS} $(…) per pipeline; split the command"
                 );
-                Some(self.fail_unsupported(&why, 1))
+                Some(self.fail_unsupported(&message, 1))
             }
             Err(ExpandError::NeedsSubstitution(list)) => {
                 self.scopes.last_mut()?.substitutions = values;
@@ -389,8 +391,8 @@ impl Shell {
         };
         let split = (1..commands.len()).rev().find(is_boundary).unwrap_or(0);
         if background && (file.is_some() || split > 0 || commands[0].form.is_compound()) {
-            let why = "a background job must be a single command, not redirected to a file";
-            return Some(self.fail_unsupported(why, EXIT_USAGE));
+            let message = "a background job must be a single command, not redirected to a file";
+            return Some(self.fail_unsupported(message, EXIT_USAGE));
         }
         let capture = match file {
             Some((path, appends)) => {

@@ -30,7 +30,7 @@ pub(super) fn run(args: &[String], env: &Env) -> (Output, Result<NextStep, StopR
         }
         None if env.is_control_plane() => match static_pods::run(args, env, &mut out) {
             Ok(()) => return (out, Ok(NextStep::Done)),
-            Err(why) => Err(why),
+            Err(error) => Err(error),
         },
         None => Err(ERR_DEMO_NOT_RUNNING.to_owned()),
         Some(_) if args.is_empty() || args.iter().any(is_help) => {
@@ -42,7 +42,7 @@ pub(super) fn run(args: &[String], env: &Env) -> (Output, Result<NextStep, StopR
                 line.is_node_down = deletes_pod_of_crashed_node(&line.command, world);
                 Ok((world.kubectl_program(&line.command), line))
             }
-            Err(why) => Err(format!("error: {why}")),
+            Err(error) => Err(format!("error: {error}")),
         },
     };
     let step = match parsed {
@@ -53,8 +53,8 @@ pub(super) fn run(args: &[String], env: &Env) -> (Output, Result<NextStep, StopR
             };
             Ok(NextStep::RunClient(Box::new(program), Box::new(printer)))
         }
-        Err(why) => {
-            out.eprintln(&why);
+        Err(error) => {
+            out.eprintln(&error);
             Err(StopReason::Exit(exit::ERROR))
         }
     };

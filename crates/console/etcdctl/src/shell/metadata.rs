@@ -29,12 +29,12 @@ pub(super) struct FileInfo {
     pub content: Content,
     pub user: String,
     pub group: String,
-    pub modified: Moment,
+    pub modified: CommandStart,
 }
 
 /// The start of a command: its time, and its number, which orders commands that start at the same simulated time.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Debug)]
-pub(super) struct Moment {
+pub(super) struct CommandStart {
     pub time: Timestamp,
     command_number: u64,
 }
@@ -45,7 +45,7 @@ pub(super) struct Metadata {
     pub files: BTreeMap<String, FileInfo>,
     /// The paths in `files` that came from the machine and the run.
     system_paths: BTreeMap<String, bool>,
-    previous_command: Moment,
+    previous_command: CommandStart,
 }
 
 impl Default for Metadata {
@@ -53,7 +53,7 @@ impl Default for Metadata {
         Metadata {
             files: BTreeMap::new(),
             system_paths: BTreeMap::new(),
-            previous_command: Moment {
+            previous_command: CommandStart {
                 time: SIMULATION_START,
                 command_number: 0,
             },
@@ -67,21 +67,22 @@ impl Metadata {
         let (system_paths, modified) =
             (env.system_paths_with(&mut [].iter()), self.previous_command);
         // Comparing every file each time would make a script that creates many files take quadratic time.
-        let (paths, mut gone) = match env.take_written_paths() {
+        let (paths, mut removed_files) = match env.take_written_paths() {
             Some(written) if system_paths == self.system_paths => {
                 (env.system_paths_with(&mut written.iter()), Vec::new())
             }
             _ => {
                 let paths = env.all_paths();
-                let gone = self
+                let removed_files = self
                     .files
                     .extract_if(.., |path, _| !paths.contains_key(path))
                     .collect();
-                (paths, gone)
+                (paths, removed_files)
             }
         };
         self.system_paths = system_paths;
-        let mut changed_entries: Vec<String> = gone.iter().map(|(path, _)| path.clone()).collect();
+        let mut changed_entries: Vec<String> =
+            removed_files.iter().map(|(path, _)| path.clone()).collect();
         for (path, is_directory) in paths {
             let content = read_content(&path, is_directory, env);
             let known = self.files.get(&path);
@@ -91,8 +92,11 @@ impl Metadata {
             changed_entries.extend(known.is_none().then(|| path.clone()));
             let (user, group) = known.map_or((ROOT, ROOT), |info| (&info.user, &info.group));
             // Contents that have disappeared from another path were moved, and keep their owner and time.
-            let info = match gone.iter().position(|(_, info)| info.content == content) {
-                Some(index) => gone.remove(index).1,
+            let info = match removed_files
+                .iter()
+                .position(|(_, info)| info.content == content)
+            {
+                Some(index) => removed_files.remove(index).1,
                 None => FileInfo {
                     content,
                     user: user.to_owned(),
@@ -112,7 +116,7 @@ impl Metadata {
                 info.modified = modified;
             }
         }
-        self.previous_command = Moment {
+        self.previous_command = CommandStart {
             time: env.time_of_day().unwrap_or(modified.time),
             command_number: modified.command_number + 1,
         };

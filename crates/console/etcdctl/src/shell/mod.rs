@@ -161,20 +161,20 @@ impl Shell {
 
     /// Updates the shell with the results of a foreground process: saves the snapshot files that it wrote, collects its
     /// captured stdout, and sets `$?` if it has exited.
-    pub fn record_effects(&mut self, reaction: &ProcessEffects) {
-        self.save_snapshot_files(reaction);
-        self.record_refusal_in(&reaction.output);
-        if let Some(text) = &reaction.captured {
+    pub fn record_effects(&mut self, effects: &ProcessEffects) {
+        self.save_snapshot_files(effects);
+        self.record_refusal_in(&effects.output);
+        if let Some(text) = &effects.captured {
             self.capture_output(text);
         }
-        if let Some(code) = reaction.exit {
+        if let Some(code) = effects.exit_code {
             self.status = code;
         }
     }
 
     /// Saves the snapshot files that a background job wrote. For a foreground process, use [`Shell::record_effects`].
-    pub fn save_snapshot_files(&mut self, reaction: &ProcessEffects) {
-        for (path, file) in &reaction.files {
+    pub fn save_snapshot_files(&mut self, effects: &ProcessEffects) {
+        for (path, file) in &effects.snapshot_files {
             self.env.save_snapshot(path, file.clone());
         }
     }
@@ -275,7 +275,7 @@ impl Shell {
                 self.run_steps()
             }
             Err(SyntaxError::Incomplete) => self.fail_unsupported("incomplete command", EXIT_USAGE),
-            Err(SyntaxError::Invalid(why)) => self.fail_unsupported(&why, EXIT_USAGE),
+            Err(SyntaxError::Invalid(message)) => self.fail_unsupported(&message, EXIT_USAGE),
         }
     }
 
@@ -288,9 +288,9 @@ impl Shell {
         (!is_finished).then(|| self.run_steps())
     }
 
-    fn fail(&mut self, why: &str, code: u8) -> LineResult {
+    fn fail(&mut self, message: &str, code: u8) -> LineResult {
         let mut out = Output::default();
-        out.eprintln(why);
+        out.eprintln(message);
         self.finish(out, code)
     }
 

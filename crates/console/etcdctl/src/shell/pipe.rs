@@ -33,9 +33,9 @@ impl Pipe {
     ) -> Result<Pipe, ExitError> {
         let refusal = OnceCell::new();
         let read = |path: &str| {
-            read_file(path, env).inspect_err(|why| {
-                if find_refusal(why).is_some() {
-                    refusal.get_or_init(|| why.clone());
+            read_file(path, env).inspect_err(|error| {
+                if find_refusal(error).is_some() {
+                    refusal.get_or_init(|| error.clone());
                 }
             })
         };
@@ -81,11 +81,11 @@ impl Pipe {
                 let mut rest = String::new();
                 let (filter, streams) = &mut self.filters[index];
                 filter.close_stdin(&mut rest);
-                let (status, why) = filter.exit_status();
+                let (status, error) = filter.exit_status();
                 let streams = *streams;
                 self.feed(index + 1, streams.out, &rest, &mut out);
-                if let Some(why) = why {
-                    self.feed(index + 1, streams.err, &(why + "\n"), &mut out);
+                if let Some(error) = error {
+                    self.feed(index + 1, streams.err, &(error + "\n"), &mut out);
                 }
                 *code = status;
             }

@@ -84,32 +84,32 @@ impl Process {
             is_stdin_open: open,
             ..Process::default()
         };
-        let reaction = process.run_from_start();
-        (process, reaction)
+        let effects = process.run_from_start();
+        (process, effects)
     }
 
     /// Connects the process's output to `pipe`. Also pipes the text already in `reaction.output`.
-    pub(super) fn pipe_into(&mut self, pipe: Pipe, reaction: ProcessEffects) -> ProcessEffects {
+    pub(super) fn pipe_into(&mut self, pipe: Pipe, effects: ProcessEffects) -> ProcessEffects {
         self.pipe = pipe;
-        self.route_output(reaction)
+        self.route_output(effects)
     }
 
     /// Starts capturing the process's stdout, as for `$(…)`. Also captures the text already in `reaction.output`.
-    pub(super) fn capture_output(&mut self, reaction: ProcessEffects) -> ProcessEffects {
+    pub(super) fn capture_output(&mut self, effects: ProcessEffects) -> ProcessEffects {
         self.is_captured = true;
-        reaction.capture_stdout()
+        effects.capture_stdout()
     }
 
     /// Passes `reaction.output` through the pipeline's filters. Then captures stdout if required, as inside `$(…)`.
-    fn route_output(&mut self, mut reaction: ProcessEffects) -> ProcessEffects {
+    fn route_output(&mut self, mut effects: ProcessEffects) -> ProcessEffects {
         if !self.pipe.is_passthrough() {
-            let output = take(&mut reaction.output);
-            reaction.output = self.pipe.filter_output(output, &mut reaction.exit);
+            let output = take(&mut effects.output);
+            effects.output = self.pipe.filter_output(output, &mut effects.exit_code);
         }
         if self.is_captured {
-            reaction.capture_stdout()
+            effects.capture_stdout()
         } else {
-            reaction
+            effects
         }
     }
 
@@ -146,7 +146,7 @@ impl Process {
 
     /// Runs the command from the start with the standard input received so far, skipping output already shown.
     fn run_from_start(&mut self) -> ProcessEffects {
-        let mut reaction = ProcessEffects::default();
+        let mut effects = ProcessEffects::default();
         let mut env = self.env.clone();
         let mut hint = Output::default();
         let version = select_api(&mut env, &mut hint);
@@ -172,33 +172,33 @@ impl Process {
             }
         };
         let printed = std::mem::replace(&mut self.printed_bytes, output.len());
-        reaction.output.append(output.skip_bytes(printed));
+        effects.output.append(output.skip_bytes(printed));
         match result {
-            Ok(NextStep::Done) => self.record_exit(StopReason::Exit(0), &mut reaction),
+            Ok(NextStep::Done) => self.record_exit(StopReason::Exit(0), &mut effects),
             Ok(NextStep::ModifyDataDir(change, stop)) => {
-                reaction.changes.push(change);
-                self.record_exit(stop, &mut reaction);
+                effects.data_changes.push(change);
+                self.record_exit(stop, &mut effects);
             }
             Ok(NextStep::RunClient(program, mut printer)) => {
                 self.endpoints.clone_from(&program.endpoints);
                 self.next_client_program_id = self.client_program_id + 1;
                 self.stdin.clear();
                 for input in printer.initial_watch_requests.drain(..) {
-                    reaction.inputs.push((self.client_program_id, input));
+                    effects.inputs.push((self.client_program_id, input));
                 }
-                reaction.start.push(*program);
+                effects.programs_to_start.push(*program);
                 self.printer = Some(*printer);
             }
             Err(StopReason::NeedsInput) => {}
             Err(StopReason::Hang) => self.is_stdin_open = false,
-            Err(stop) => self.record_exit(stop, &mut reaction),
+            Err(stop) => self.record_exit(stop, &mut effects),
         }
-        reaction
+        effects
     }
 
     /// Writes one or more complete lines to the process's standard input.
     pub fn write_stdin(&mut self, text: &str) -> ProcessEffects {
-        self.run_with_effects(|process, reaction| {
+        self.run_with_effects(|process, effects| {
             if !process.awaits_input() {
                 return;
             }
@@ -207,12 +207,12 @@ impl Process {
                 let is_long = process.stdin.len() > MAX_RERUN_BYTES;
                 process.stdin.push_str(text);
                 if !is_long || text.lines().any(|line| line.trim().is_empty()) {
-                    *reaction = process.run_from_start();
+                    *effects = process.run_from_start();
                 }
                 return;
             }
             for line in text.lines() {
-                let result = v3::parse_watch_line(line, &process.env, &mut reaction.output);
+                let result = v3::parse_watch_line(line, &process.env, &mut effects.output);
                 match (result, &mut process.printer) {
                     (Ok(Some((input, command))), Some(printer)) => {
                         if let (
@@ -225,9 +225,9 @@ impl Process {
                         {
                             commands.push(command);
                         }
-                        reaction.inputs.push((process.client_program_id, input));
+                        effects.inputs.push((process.client_program_id, input));
                     }
-                    (Err(stop), _) => process.shut_down(stop, reaction),
+                    (Err(stop), _) => process.shut_down(stop, effects),
                     _ => {}
                 }
             }
@@ -236,51 +236,53 @@ impl Process {
 
     /// Closes the process's standard input (Ctrl-D).
     pub fn close_input(&mut self) -> ProcessEffects {
-        self.run_with_effects(|process, reaction| {
+        self.run_with_effects(|process, effects| {
             if !process.awaits_input() {
                 return;
             }
             process.is_stdin_open = false;
             if process.printer.is_none() {
-                *reaction = process.run_from_start();
+                *effects = process.run_from_start();
                 return;
             }
             let message = "error reading watch request line: EOF";
             process.shut_down(
                 StopReason::Fail(exit::INVALID_INPUT, message.into()),
-                reaction,
+                effects,
             );
         })
     }
 
     /// Interrupts the process and its child (Ctrl-C).
     pub fn interrupt(&mut self) -> ProcessEffects {
-        self.run_with_effects(|process, reaction| {
+        self.run_with_effects(|process, effects| {
             if process.exit_code.is_some() {
                 return;
             }
             if let Some(child) = &mut process.child {
                 let inner = child.interrupt();
-                process.merge_child_effects(inner, reaction);
+                process.merge_child_effects(inner, effects);
             }
             process.pending_commands.clear();
             if process.printer.is_none() {
-                process.record_exit(StopReason::Exit(exit::KILLED), reaction);
+                process.record_exit(StopReason::Exit(exit::KILLED), effects);
             } else if !process.is_stopping {
                 process.is_stopping = true;
-                reaction.interrupt.push(process.client_program_id);
+                effects
+                    .programs_to_interrupt
+                    .push(process.client_program_id);
             }
         })
     }
 
     /// Delivers an event from the client program with ID `program` to this process or to its child.
     pub fn handle_event(&mut self, program: usize, event: &ProgramEvent) -> ProcessEffects {
-        self.run_with_effects(|process, reaction| {
+        self.run_with_effects(|process, effects| {
             if program == process.client_program_id {
                 process.pending_events.push_back(event.clone());
             } else if let Some(child) = &mut process.child {
                 let inner = child.handle_event(program, event);
-                process.merge_child_effects(inner, reaction);
+                process.merge_child_effects(inner, effects);
             }
         })
     }
@@ -291,44 +293,46 @@ impl Process {
         &mut self,
         work: impl FnOnce(&mut Process, &mut ProcessEffects),
     ) -> ProcessEffects {
-        let mut reaction = ProcessEffects::default();
-        work(self, &mut reaction);
-        self.handle_pending(&mut reaction);
-        self.route_output(reaction)
+        let mut effects = ProcessEffects::default();
+        work(self, &mut effects);
+        self.handle_pending(&mut effects);
+        self.route_output(effects)
     }
 
     /// Merges a child process's output and effects (`inner`) into `reaction`, and handles the child's exit.
-    fn merge_child_effects(&mut self, inner: ProcessEffects, reaction: &mut ProcessEffects) {
-        reaction.output.append(inner.output);
-        reaction.start.extend(inner.start);
-        reaction.inputs.extend(inner.inputs);
-        reaction.interrupt.extend(inner.interrupt);
-        for (path, file) in &inner.files {
+    fn merge_child_effects(&mut self, inner: ProcessEffects, effects: &mut ProcessEffects) {
+        effects.output.append(inner.output);
+        effects.programs_to_start.extend(inner.programs_to_start);
+        effects.inputs.extend(inner.inputs);
+        effects
+            .programs_to_interrupt
+            .extend(inner.programs_to_interrupt);
+        for (path, file) in &inner.snapshot_files {
             self.env.save_snapshot(path, file.clone());
         }
-        reaction.files.extend(inner.files);
-        reaction.changes.extend(inner.changes);
-        if let Some(code) = inner.exit {
+        effects.snapshot_files.extend(inner.snapshot_files);
+        effects.data_changes.extend(inner.data_changes);
+        if let Some(code) = inner.exit_code {
             let mut words = Vec::new();
             if let Some(child) = self.child.take() {
                 (self.next_client_program_id, words) = (child.next_client_program_id, child.argv);
             }
             let Some((shell, _)) = &mut self.subshell else {
-                return self.on_child_exit(code, &words, reaction);
+                return self.on_child_exit(code, &words, effects);
             };
             shell.set_status(code);
             let next = shell.advance();
-            self.drive_subshell(next, reaction);
+            self.drive_subshell(next, effects);
         }
     }
 
     /// Advances the subshell that runs a child command, such as `CMD` in `etcdctl watch -- CMD`, until it finishes or
     /// starts a process. `next` is the subshell's latest result, or `None` if it has nothing left to run.
-    fn drive_subshell(&mut self, mut next: Option<LineResult>, reaction: &mut ProcessEffects) {
+    fn drive_subshell(&mut self, mut next: Option<LineResult>, effects: &mut ProcessEffects) {
         while let Some((shell, _)) = &mut self.subshell {
             let reason = match next {
                 Some(LineResult::Done(output, _)) => {
-                    reaction.output.append(output);
+                    effects.output.append(output);
                     next = shell.advance();
                     continue;
                 }
@@ -339,7 +343,7 @@ impl Process {
                         child.offset_program_ids(self.next_client_program_id, &mut inner);
                         child.depth = self.depth + 1;
                         self.child = Some(child);
-                        return self.merge_child_effects(inner, reaction);
+                        return self.merge_child_effects(inner, effects);
                     }
                     "cannot sleep or start a member"
                 }
@@ -351,15 +355,15 @@ impl Process {
             };
             let code = match reason {
                 "" => shell.status(),
-                why => {
-                    let why =
-                        format!("in this console, a command started by another command {why}");
-                    reaction.output.eprintln(&why);
+                message => {
+                    let message =
+                        format!("in this console, a command started by another command {message}");
+                    effects.output.eprintln(&message);
                     exit::ERROR
                 }
             };
             let argv = self.subshell.take().map(|(_, argv)| argv);
-            return self.on_child_exit(code, &argv.unwrap_or_default(), reaction);
+            return self.on_child_exit(code, &argv.unwrap_or_default(), effects);
         }
     }
 
@@ -369,15 +373,15 @@ impl Process {
         self.client_program_id += first;
         self.next_client_program_id += first;
         let fed = inner.inputs.iter_mut().map(|(number, _)| number);
-        let numbers = fed.chain(&mut inner.interrupt);
+        let numbers = fed.chain(&mut inner.programs_to_interrupt);
         numbers.for_each(|number| *number += first);
     }
 
     /// Spawns queued child commands and handles queued events. Returns early if a child process is running.
-    fn handle_pending(&mut self, reaction: &mut ProcessEffects) {
+    fn handle_pending(&mut self, effects: &mut ProcessEffects) {
         while self.child.is_none() && self.exit_code.is_none() {
             if let Some(spawn) = self.pending_commands.pop_front() {
-                self.spawn_child(spawn, reaction);
+                self.spawn_child(spawn, effects);
                 continue;
             }
             let Some(event) = self.pending_events.pop_front() else {
@@ -386,7 +390,7 @@ impl Process {
             let ends = matches!(event, ProgramEvent::Ended(_));
             self.has_client_ended |= ends;
             if self.is_expired_cert_timeout(&event) {
-                reaction.output.eprintln(CERT_EXPIRED_LOG);
+                effects.output.eprintln(CERT_EXPIRED_LOG);
             }
             let result = match (&mut self.printer, self.deferred_exit.take()) {
                 (Some(printer), None) => printer.handle_event(&event),
@@ -398,7 +402,7 @@ impl Process {
                 }
             };
             if let Some(printer) = &mut self.printer {
-                reaction.output.append(take(&mut printer.out));
+                effects.output.append(take(&mut printer.out));
                 self.pending_commands
                     .extend(printer.pending_spawns.drain(..));
                 if let Some((path, bytes, member)) = printer.received_snapshot.take() {
@@ -406,11 +410,11 @@ impl Process {
                     let file = SnapshotFile::new(bytes, for_members, true);
                     self.env.save_snapshot(&path, file.clone());
                     // The shell may have changed its directory since this process started.
-                    reaction.files.push((self.env.resolve(&path), file));
+                    effects.snapshot_files.push((self.env.resolve(&path), file));
                 }
             }
             if let Err(stop) = result {
-                self.shut_down(stop, reaction);
+                self.shut_down(stop, effects);
             }
         }
     }
@@ -443,15 +447,15 @@ impl Process {
     }
 
     /// Spawns a child command, such as the one that `etcdctl watch` runs for each event.
-    fn spawn_child(&mut self, spawn: ChildCommand, reaction: &mut ProcessEffects) {
+    fn spawn_child(&mut self, spawn: ChildCommand, effects: &mut ProcessEffects) {
         let mut env = self.env.with_stale_clock();
         for (name, value) in &spawn.env {
             env.export(name, value);
         }
         match spawn.argv[0].as_str() {
             "echo" => {
-                echo(&spawn.argv[1..], &mut reaction.output);
-                self.on_child_exit(0, &spawn.argv, reaction);
+                echo(&spawn.argv[1..], &mut effects.output);
+                self.on_child_exit(0, &spawn.argv, effects);
             }
             "etcdctl" if self.depth < MAX_SPAWN_DEPTH => {
                 let mut child = Process {
@@ -465,7 +469,7 @@ impl Process {
                 let inner = child.run_from_start();
                 self.next_client_program_id = child.next_client_program_id;
                 self.child = Some(Box::new(child));
-                self.merge_child_effects(inner, reaction);
+                self.merge_child_effects(inner, effects);
             }
             _ if self.depth < MAX_SPAWN_DEPTH && is_on_path(&spawn.argv[0]) => {
                 let mut shell = Box::new(Shell::new());
@@ -473,51 +477,51 @@ impl Process {
                 let line = shlex::try_join(spawn.argv.iter().map(String::as_str));
                 let result = shell.enter_with_input(&line.unwrap_or_default(), "", false);
                 self.subshell = Some((shell, spawn.argv));
-                self.drive_subshell(Some(result), reaction);
+                self.drive_subshell(Some(result), effects);
             }
             name => {
-                let why = if name.contains('/') {
+                let message = if name.contains('/') {
                     format!("fork/exec {name}: no such file or directory")
                 } else {
                     let name = quote(name.as_bytes());
                     format!("exec: {name}: executable file not found in $PATH")
                 };
-                self.on_child_failure(&why, exit::ERROR, &spawn.argv, reaction);
+                self.on_child_failure(&message, exit::ERROR, &spawn.argv, effects);
             }
         }
     }
 
     /// Handles the exit of a child command whose argv is `words`. A nonzero `code` makes this process fail, unless it
     /// is a v2 command. If this process is `etcdctl lock`, it releases its lock and exits in either case.
-    fn on_child_exit(&mut self, code: u8, words: &[String], reaction: &mut ProcessEffects) {
+    fn on_child_exit(&mut self, code: u8, words: &[String], effects: &mut ProcessEffects) {
         if code != 0 {
-            self.on_child_failure(&format!("exit status {code}"), code, words, reaction);
+            self.on_child_failure(&format!("exit status {code}"), code, words, effects);
         } else if self.is_lock_command() {
-            self.shut_down(StopReason::Exit(0), reaction);
+            self.shut_down(StopReason::Exit(0), effects);
         }
     }
 
     fn on_child_failure(
         &mut self,
-        why: &str,
+        message: &str,
         code: u8,
         words: &[String],
-        reaction: &mut ProcessEffects,
+        effects: &mut ProcessEffects,
     ) {
         match self.subcommand() {
             Some(Subcommand::Lock { .. }) => {
-                self.shut_down(StopReason::Fail(code, why.to_owned()), reaction);
+                self.shut_down(StopReason::Fail(code, message.to_owned()), effects);
             }
-            Some(Subcommand::V2(_)) if !why.starts_with("exit status") => {
-                reaction.output.print(Stream::Stderr, why);
-                self.shut_down(StopReason::Exit(exit::ERROR), reaction);
+            Some(Subcommand::V2(_)) if !message.starts_with("exit status") => {
+                effects.output.print(Stream::Stderr, message);
+                self.shut_down(StopReason::Exit(exit::ERROR), effects);
             }
             Some(Subcommand::V2(_)) => {}
             _ => {
                 let words: Vec<String> = words.iter().map(|word| quote(word.as_bytes())).collect();
-                let why = format!("command [{}] error ({why})", words.join(" "));
-                reaction.output.eprintln(&why);
-                self.shut_down(StopReason::Exit(exit::ERROR), reaction);
+                let message = format!("command [{}] error ({message})", words.join(" "));
+                effects.output.eprintln(&message);
+                self.shut_down(StopReason::Exit(exit::ERROR), effects);
             }
         }
     }
@@ -532,38 +536,38 @@ impl Process {
     }
 
     /// Stops the client program and exits. `etcdctl lock` exits only after its lock has been released.
-    fn shut_down(&mut self, stop: StopReason, reaction: &mut ProcessEffects) {
+    fn shut_down(&mut self, stop: StopReason, effects: &mut ProcessEffects) {
         if self.exit_code.is_some() {
             return;
         }
         self.pending_commands.clear();
         if self.has_client_ended || self.printer.is_none() {
-            return self.record_exit(stop, reaction);
+            return self.record_exit(stop, effects);
         }
         // If the output format is not supported, etcdctl exits at once, without releasing its lock.
         if matches!(stop, StopReason::Fail(exit::BAD_FEATURE, _)) && !self.is_stopping {
             self.is_stopping = true;
-            reaction
+            effects
                 .inputs
                 .push((self.client_program_id, cluster::Input::Exit));
-            return self.record_exit(stop, reaction);
+            return self.record_exit(stop, effects);
         }
         // `lock` must release its lock before it exits; every other command exits immediately.
         if !self.is_stopping {
             self.is_stopping = true;
-            reaction.interrupt.push(self.client_program_id);
+            effects.programs_to_interrupt.push(self.client_program_id);
         }
         if self.is_lock_command() {
             self.deferred_exit = Some(stop);
         } else {
-            self.record_exit(stop, reaction);
+            self.record_exit(stop, effects);
         }
     }
 
-    fn record_exit(&mut self, stop: StopReason, reaction: &mut ProcessEffects) {
+    fn record_exit(&mut self, stop: StopReason, effects: &mut ProcessEffects) {
         let code = match stop {
             StopReason::Fail(code, message) => {
-                reaction.output.eprintln(&format!("Error: {message}"));
+                effects.output.eprintln(&format!("Error: {message}"));
                 code
             }
             StopReason::Exit(code) => code,
@@ -571,10 +575,10 @@ impl Process {
         };
         let has_failed = self.printer.is_some() && code != 0 && !was_interrupted(code);
         if has_failed && let Some(reason) = crate::kubelet::outage_reason(&self.env) {
-            reaction.output.hint(&reason);
+            effects.output.hint(&reason);
         }
         self.exit_code = Some(code);
-        reaction.exit = Some(code);
+        effects.exit_code = Some(code);
     }
 }
 

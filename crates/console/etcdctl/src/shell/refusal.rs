@@ -36,8 +36,8 @@ pub(super) fn find_refusal(stderr: &str) -> Option<&str> {
 }
 
 /// Returns the first sentence of an error message.
-pub(super) fn summary(why: &str) -> String {
-    let line = why.lines().next().unwrap_or(why);
+pub(super) fn first_sentence(message: &str) -> String {
+    let line = message.lines().next().unwrap_or(message);
     line.split(". ").next().unwrap_or(line).to_owned()
 }
 
@@ -49,22 +49,22 @@ impl Shell {
     }
 
     /// Records a refusal, unless an earlier one is still waiting for [`Shell::take_refusal`].
-    pub fn record_refusal(&mut self, why: &str) {
-        self.refusal.get_or_insert_with(|| summary(why));
+    pub fn record_refusal(&mut self, message: &str) {
+        self.refusal.get_or_insert_with(|| first_sentence(message));
     }
 
     /// Records a refusal if a program's `output` contains one.
     pub(super) fn record_refusal_in(&mut self, output: &Output) {
-        if let Some(why) = find_refusal(&output.stream_text(Stream::Stderr)) {
-            self.record_refusal(why);
+        if let Some(message) = find_refusal(&output.stream_text(Stream::Stderr)) {
+            self.record_refusal(message);
         }
     }
 
     /// Fails a command that the simulated shell doesn't support, and records the refusal. Inside `$(…)`, this also
     /// aborts the command line.
-    pub(super) fn fail_unsupported(&mut self, why: &str, code: u8) -> LineResult {
-        self.record_refusal(why);
-        self.fail_substitution(why, code);
-        self.fail(why, code)
+    pub(super) fn fail_unsupported(&mut self, message: &str, code: u8) -> LineResult {
+        self.record_refusal(message);
+        self.fail_substitution(message, code);
+        self.fail(message, code)
     }
 }

@@ -311,7 +311,7 @@ fn etcdctl_in_a_container_talks_to_its_member() {
         let LineResult::Started(_, reaction) = shell.clone().enter(line) else {
             panic!("{line}");
         };
-        let started = format!("{:?}", reaction.start);
+        let started = format!("{:?}", reaction.programs_to_start);
         assert!(started.contains(port), "{line}: {started}");
     }
     assert_prints(&[

@@ -20,12 +20,14 @@ pub(super) fn run(args: &[String], env: &mut Env, out: &mut Output) -> Result<u8
     }
     let is_regular = |file: &&&str| env.path_exists(file) && !env.is_directory(file);
     for file in files.iter().filter(is_regular) {
-        let obstacle = match env.read_file(file) {
+        let file_error = match env.read_file(file) {
             Some(_) => env.unwritable_reason(file),
             None => Some("this console edits only text files"),
         };
-        if let Some(why) = obstacle.or_else(|| env.unwritable_reason(&format!("{file}{suffix}"))) {
-            return Err(format!("sed: couldn't edit {file}: {why}"));
+        if let Some(message) =
+            file_error.or_else(|| env.unwritable_reason(&format!("{file}{suffix}")))
+        {
+            return Err(format!("sed: couldn't edit {file}: {message}"));
         }
     }
     let mut code = 0;

@@ -71,10 +71,10 @@ impl Shell {
                 self.services.saved_status = None;
                 break;
             };
-            if let Some((process, mut reaction)) = self.run_service_step(step, out) {
+            if let Some((process, mut effects)) = self.run_service_step(step, out) {
                 self.last_is_background = false;
-                reaction.output = std::mem::take(out);
-                return Some(LineResult::Started(Box::new(process), reaction));
+                effects.output = std::mem::take(out);
+                return Some(LineResult::Started(Box::new(process), effects));
             }
         }
         None
@@ -87,7 +87,7 @@ impl Shell {
     ) -> Option<(Process, ProcessEffects)> {
         let etcd = self.env.host_member()?;
         let (member, is_running) = (etcd.id(), etcd.server().is_some());
-        let mut reaction = ProcessEffects::default();
+        let mut effects = ProcessEffects::default();
         let action = match step {
             ServiceStep::Act(action) => action,
             ServiceStep::Stop | ServiceStep::AwaitExit(_) if !is_running => return None,
@@ -99,8 +99,8 @@ impl Shell {
                 let interval = waited.clamp(POLL_INTERVAL_US.0, POLL_INTERVAL_US.1);
                 let next = ServiceStep::AwaitExit(waited + interval);
                 self.services.steps.push_front(next);
-                reaction.sleep_us = Some(interval);
-                return Some((Process::default(), reaction));
+                effects.sleep_us = Some(interval);
+                return Some((Process::default(), effects));
             }
             ServiceStep::Stop | ServiceStep::AwaitExit(_) => Action::Crash { member },
             ServiceStep::Restart if is_running => return None,
@@ -111,8 +111,8 @@ impl Shell {
             }
             ServiceStep::ReportPod(text) => {
                 let text = kubelet::outage_reason(&self.env).unwrap_or(text);
-                if let Some(why) = find_refusal(&text) {
-                    self.record_refusal(why);
+                if let Some(message) = find_refusal(&text) {
+                    self.record_refusal(message);
                 }
                 out.hint(&text);
                 return None;
@@ -125,7 +125,7 @@ impl Shell {
                 return None;
             }
         };
-        reaction.exit = Some(self.status);
-        Some((Process::with_action(action, self.status), reaction))
+        effects.exit_code = Some(self.status);
+        Some((Process::with_action(action, self.status), effects))
     }
 }

@@ -33,10 +33,10 @@ impl Shell {
                 (verb, units)
             }
             _ => {
-                let why = format!(
+                let message = format!(
                     "{program}: this console supports only systemctl start, stop and restart, for etcd and kubelet. To check etcd, use etcdctl endpoint health"
                 );
-                return Err((1, why));
+                return Err((1, message));
             }
         };
         let has_static_pod = self.env.has_static_pod();
@@ -62,10 +62,10 @@ impl Shell {
                 }
                 _ => {
                     let known = if has_static_pod { "kubelet" } else { "etcd" };
-                    let why = format!(
+                    let message = format!(
                         "{program}: the only unit on this simulated machine is {known}, not {unit}"
                     );
-                    return Err((EXIT_NO_UNIT, why));
+                    return Err((EXIT_NO_UNIT, message));
                 }
             };
             self.services.extend(steps);

@@ -104,7 +104,7 @@ pub(crate) fn echo(args: &[String], out: &mut Output) -> u8 {
     let text = into_text("echo", bytes);
     match &text {
         Ok(text) => out.print(Stream::Stdout, text),
-        Err(why) => out.eprintln(why),
+        Err(error) => out.eprintln(error),
     }
     u8::from(text.is_err())
 }

@@ -33,7 +33,7 @@ pub(super) fn strip_wrappers(words: Vec<String>, env: &Env) -> Result<Unwrapped,
     let form = match find_inner_command(words, env, &mut has_stdin) {
         Ok(form) => form,
         Err(ExecError::Failed(output, code)) => CommandForm::Failed(output, code),
-        Err(ExecError::Unsupported(why)) => return Err(why),
+        Err(ExecError::Unsupported(error)) => return Err(error),
     };
     Ok(Unwrapped { form, has_stdin })
 }
@@ -100,7 +100,8 @@ fn find_inner_command(
             "sh" | "bash"
                 if rest.len() >= 3 && rest[1].starts_with('-') && rest[1].ends_with('c') =>
             {
-                let list = parse_script(&rest[2]).map_err(|why| format!("{program} -c: {why}"))?;
+                let list =
+                    parse_script(&rest[2]).map_err(|error| format!("{program} -c: {error}"))?;
                 let child = ChildShellEnv {
                     clean_env,
                     assignments: words[..leading].to_vec(),
@@ -120,9 +121,9 @@ fn find_inner_command(
 }
 
 fn parse_script(script: &str) -> Result<CommandList, String> {
-    parse(script).map_err(|why| match why {
+    parse(script).map_err(|error| match error {
         SyntaxError::Incomplete => "incomplete command".to_owned(),
-        SyntaxError::Invalid(why) => why,
+        SyntaxError::Invalid(error) => error,
     })
 }
 
@@ -130,7 +131,7 @@ fn parse_script(script: &str) -> Result<CommandList, String> {
 fn with_heading(heading: &str, words: &[String]) -> Result<CommandForm, ExecError> {
     let (assignments, command) = words.split_at(count_assignments(words));
     let command =
-        shlex::try_join(command.iter().map(String::as_str)).map_err(|why| why.to_string())?;
+        shlex::try_join(command.iter().map(String::as_str)).map_err(|error| error.to_string())?;
     let child = ChildShellEnv {
         clean_env: true,
         assignments: assignments.to_vec(),

@@ -96,6 +96,6 @@ fn permission_stub(call: &mut Invocation) -> Result<NextStep, StopReason> {
 }
 
 fn fail_not_simulated(call: &mut Invocation) -> Result<NextStep, StopReason> {
-    let why = "only v3 authentication is simulated; unset ETCDCTL_API=2";
-    fail_without_prefix(call, why)
+    let message = "only v3 authentication is simulated; unset ETCDCTL_API=2";
+    fail_without_prefix(call, message)
 }

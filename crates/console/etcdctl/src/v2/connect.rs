@@ -47,8 +47,8 @@ fn resolve_endpoints(call: &mut Invocation) -> Result<Vec<String>, StopReason> {
         let starts_with_letter = before.starts_with(|c: char| c.is_ascii_alphabetic());
         if scheme.is_some() && !starts_with_letter {
             let quoted = go::quote(endpoint.as_bytes());
-            let why = format!("parse {quoted}: first path segment in URL cannot contain colon");
-            fail_without_prefix(call, &why)?;
+            let message = format!("parse {quoted}: first path segment in URL cannot contain colon");
+            fail_without_prefix(call, &message)?;
         }
         endpoints.push(match scheme {
             Some(_) => endpoint.to_owned(),

@@ -49,12 +49,12 @@ impl V2Printer {
                 _ => {}
             },
             ProgramEvent::Failed { endpoint, error } => {
-                let why = match error {
+                let message = match error {
                     ProgramError::V2(failure) => self.failure_text(endpoint, *failure),
                     ProgramError::Call(error) => error.to_string(),
                     _ => String::new(),
                 };
-                self.on_health_result(Err(format!("Get \"{endpoint}/health\": {why}")), out);
+                self.on_health_result(Err(format!("Get \"{endpoint}/health\": {message}")), out);
             }
             ProgramEvent::Ended(end) => {
                 self.on_client_exit(end, out)?;
@@ -204,8 +204,8 @@ impl V2Printer {
                 let found = ids.any(|id| id == *id_arg);
                 *exists = Some(found);
                 if !found {
-                    let why = "Couldn't find a member in the cluster with an ID of";
-                    out.eprintln(&format!("{why} {id_arg}."));
+                    let message = "Couldn't find a member in the cluster with an ID of";
+                    out.eprintln(&format!("{message} {id_arg}."));
                     return Err(StopReason::Exit(exit::ERROR));
                 }
             }
@@ -259,8 +259,8 @@ impl V2Printer {
                 format!("member {id:x} is healthy: got healthy result from {url}")
             }
             Ok(false) => format!("member {id:x} is unhealthy: got unhealthy result from {url}"),
-            Err(why) => format!(
-                "failed to check the health of member {id:x} on {url}: {why}\n\
+            Err(message) => format!(
+                "failed to check the health of member {id:x} on {url}: {message}\n\
                  member {id:x} is unreachable: [{}] are all unreachable",
                 urls.join(" ")
             ),

@@ -54,8 +54,8 @@ fn remove(call: &mut Invocation) -> Result<NextStep, StopReason> {
 
 fn update(call: &mut Invocation) -> Result<NextStep, StopReason> {
     let [id_arg, urls] = call.args() else {
-        let why = "Provide an ID and a list of comma separated peerURL (0xabcd http://example.com,http://example1.com)";
-        return fail_without_prefix(call, why);
+        let message = "Provide an ID and a list of comma separated peerURL (0xabcd http://example.com,http://example1.com)";
+        return fail_without_prefix(call, message);
     };
     let peer_urls: Vec<String> = urls.split(',').map(str::to_owned).collect();
     if peer_urls.iter().any(|url| check_url(url.trim()).is_err()) {

@@ -24,7 +24,7 @@ pub(crate) fn execute(
 fn parse_and_run(call: &mut Invocation, words: &[String]) -> Result<NextStep, StopReason> {
     match ParsedArgs::parse_go_style(words, &call.accepted_flags) {
         Ok(values) => call.parsed = values,
-        Err(why) => return fail_with_usage(call, "Incorrect Usage. ", &why),
+        Err(message) => return fail_with_usage(call, "Incorrect Usage. ", &message),
     }
     if call.flag_bool("help") {
         return print_usage(call);
@@ -65,7 +65,7 @@ fn parse_and_run(call: &mut Invocation, words: &[String]) -> Result<NextStep, St
         };
         match ParsedArgs::parse_go_style(&words, &local_flags) {
             Ok(values) => call.parsed.extend(values),
-            Err(why) => return fail_with_usage(call, title, &why),
+            Err(message) => return fail_with_usage(call, title, &message),
         }
         if call.flag_bool("help") {
             return print_usage(call);
@@ -82,11 +82,15 @@ fn print_usage(call: &mut Invocation) -> Result<NextStep, StopReason> {
     Ok(NextStep::Done)
 }
 
-fn fail_with_usage(call: &mut Invocation, title: &str, why: &str) -> Result<NextStep, StopReason> {
-    call.out.println(&format!("{title}{why}\n"));
+fn fail_with_usage(
+    call: &mut Invocation,
+    title: &str,
+    message: &str,
+) -> Result<NextStep, StopReason> {
+    call.out.println(&format!("{title}{message}\n"));
     let usage = help::usage(call.release(), &call.command_path);
     call.out.print(Stream::Stdout, &usage);
-    call.out.eprintln(why);
+    call.out.eprintln(message);
     Err(StopReason::Exit(exit::ERROR))
 }
 

@@ -227,15 +227,15 @@ fn permission_from_args(
     let (prefix, from_key) = (call.flag_bool("prefix"), call.flag_bool("from-key"));
     let (key, range_end) = match end {
         _ if prefix && from_key && (key.is_empty() || end.is_none()) => {
-            let why = "--from-key and --prefix flags are mutually exclusive";
-            return fail(exit::BAD_ARGS, why);
+            let message = "--from-key and --prefix flags are mutually exclusive";
+            return fail(exit::BAD_ARGS, message);
         }
         // An empty key stands for the smallest possible key.
         _ if key.is_empty() && !prefix && !from_key => key_range(call, "\0", None),
         Some(_) if !key.is_empty() && (prefix || from_key) => {
             let flag = if prefix { "prefix" } else { "from-key" };
-            let why = format!("unexpected endkey argument with --{flag} flag");
-            return fail(exit::BAD_ARGS, why);
+            let message = format!("unexpected endkey argument with --{flag} flag");
+            return fail(exit::BAD_ARGS, message);
         }
         end => key_range(call, key, end),
     };

@@ -95,8 +95,8 @@ fn send_member_change(
 /// Parses the command's only argument as a hexadecimal member ID.
 fn parse_member_id(call: &Invocation) -> Result<u64, StopReason> {
     let [id] = exact_args(call, "member ID is not provided")?;
-    go::parse_uint(&id, 16).or_else(|why| {
-        let message = format!("bad member ID arg ({why}), expecting ID in Hex");
+    go::parse_uint(&id, 16).or_else(|error| {
+        let message = format!("bad member ID arg ({error}), expecting ID in Hex");
         fail(exit::BAD_ARGS, message)
     })
 }
@@ -113,7 +113,7 @@ fn connect_and_parse_urls(
     let client = connect(call)?;
     let urls: Vec<String> = raw.split(',').map(str::to_owned).collect();
     let checked = urls.iter().try_for_each(|url| check_url(url.trim()));
-    checked.or_else(|why| fail(exit::ERROR, why))?;
+    checked.or_else(|error| fail(exit::ERROR, error))?;
     Ok((client, raw, urls))
 }
 
@@ -123,7 +123,7 @@ pub(crate) const MOVE_LEADER: Command = Command::new(
 )
 .with_handler(|call| {
     let [id] = exact_args(call, "move-leader command needs 1 argument")?;
-    let target = go::parse_uint(&id, 16).or_else(|why| fail(exit::BAD_ARGS, why))?;
+    let target = go::parse_uint(&id, 16).or_else(|error| fail(exit::BAD_ARGS, error))?;
     let client = connect(call)?;
     let endpoints = client.endpoints.clone();
     let timeout = call.flag_micros("command-timeout");

@@ -153,7 +153,7 @@ pub(super) fn set_flags_from_env(call: &mut Invocation) -> Result<(), StopReason
 
 /// Logs etcdctl's warning for each `ETCDCTL_` variable that sets no flag, such as `ETCDCTL_API`.
 fn warn_of_unused_variables(call: &mut Invocation) {
-    let flags = variable_flags(call);
+    let flags = env_backed_flags(call);
     for (name, value) in call.env.exported_vars() {
         let is_used = !value.is_empty() && flags.iter().any(|(flag, _)| env_var_name(flag) == name);
         if name.starts_with("ETCDCTL_") && !is_used {
@@ -169,7 +169,7 @@ fn warn_of_unused_variables(call: &mut Invocation) {
 }
 
 /// Returns the names and types of the flags for which the command reads an environment variable.
-fn variable_flags(call: &Invocation) -> Vec<(&'static str, FlagKind)> {
+fn env_backed_flags(call: &Invocation) -> Vec<(&'static str, FlagKind)> {
     let inherited = inherited_flags(call.release(), &call.command_path);
     let mut flags: Vec<_> = inherited
         .iter()
@@ -240,8 +240,8 @@ pub(super) fn prompt_password(call: &mut Invocation, prompt: &str) -> Result<Str
 pub(super) fn client_from_flags(call: &mut Invocation) -> Result<Client, StopReason> {
     set_flags_from_env(call)?;
     if !call.flag_text("discovery-srv").is_empty() {
-        let why = "DNS is not simulated; list the members with --endpoints";
-        return fail(exit::ERROR, why);
+        let reason = "DNS is not simulated; list the members with --endpoints";
+        return fail(exit::ERROR, reason);
     }
     if call.flag_bool("debug") {
         print_debug_env(call);
@@ -279,7 +279,7 @@ pub(super) fn client_from_flags(call: &mut Invocation) -> Result<Client, StopRea
 /// Prints the global flags as environment variables, for `--debug`. The timestamped gRPC connection logs that the real
 /// etcdctl prints next are omitted.
 fn print_debug_env(call: &mut Invocation) {
-    let mut flags = variable_flags(call);
+    let mut flags = env_backed_flags(call);
     flags.shared_sort_by_key(|(name, _)| *name);
     let mut text = String::new();
     for (name, kind) in flags {

@@ -15,18 +15,19 @@ pub(super) const DOWNGRADE: Command =
             "Start a downgrade (not simulated)",
         )
         .with_handler(downgrade_to_target),
-        Command::new("cancel", "Cancel a downgrade (not simulated)").with_handler(refuse),
+        Command::new("cancel", "Cancel a downgrade (not simulated)")
+            .with_handler(fail_not_simulated),
     ]);
 
 fn downgrade_to_target(call: &mut Invocation) -> Result<NextStep, StopReason> {
     match call.args() {
         [] => fail(exit::BAD_ARGS, "TARGET_VERSION not provided"),
         [target] if target.is_empty() => fail(exit::BAD_ARGS, "target version not provided"),
-        [_] => refuse(call),
+        [_] => fail_not_simulated(call),
         _ => fail(exit::BAD_ARGS, "too many arguments"),
     }
 }
 
-fn refuse(call: &mut Invocation) -> Result<NextStep, StopReason> {
+fn fail_not_simulated(call: &mut Invocation) -> Result<NextStep, StopReason> {
     call.not_simulated("A simulated cluster keeps the version that it was created with.")
 }

@@ -112,7 +112,7 @@ pub(crate) const COMPACTION: Command = Command::new(
 )
 .with_handler(|call| {
     let [text] = exact_args(call, "compaction command needs 1 argument")?;
-    let revision = go::parse_int(&text, 10).or_else(|why| fail(exit::ERROR, why))?;
+    let revision = go::parse_int(&text, 10).or_else(|reason| fail(exit::ERROR, reason))?;
     let physical = call.flag_bool("physical");
     let client = connect(call)?;
     let request = Request::Compaction(CompactionRequest { revision, physical });
@@ -141,8 +141,8 @@ pub(super) fn range_request(call: &mut Invocation) -> Result<RangeRequest, StopR
         "s" => true,
         "l" => false,
         other => {
-            let why = format!("unknown consistency flag {}", go::quote(other.as_bytes()));
-            return fail(exit::BAD_FEATURE, why);
+            let reason = format!("unknown consistency flag {}", go::quote(other.as_bytes()));
+            return fail(exit::BAD_FEATURE, reason);
         }
     };
     let (key, range_end) = checked_range(call, key, args.get(1))?;
@@ -189,8 +189,8 @@ fn revision_bounds(call: &Invocation, kind: &str) -> Result<(i64, i64), StopReas
     let flag = |bound| format!("{bound}-{}-rev", kind.to_ascii_lowercase());
     let [min, max] = ["min", "max"].map(|bound| call.flag_int(&flag(bound)).max(0));
     if max > 0 && min > max {
-        let why = format!("getMin{kind}Rev(={min}) > getMax{kind}Rev(={max})");
-        return fail(exit::BAD_FEATURE, why);
+        let reason = format!("getMin{kind}Rev(={min}) > getMax{kind}Rev(={max})");
+        return fail(exit::BAD_FEATURE, reason);
     }
     Ok((min, max))
 }
@@ -214,8 +214,8 @@ pub(super) fn put_request(call: &mut Invocation) -> Result<PutRequest, StopReaso
             value => value.to_owned(),
         },
     };
-    let lease = go::parse_int(call.flag_text("lease"), 16).or_else(|why| {
-        let message = format!("bad lease ID ({why}), expecting ID in Hex");
+    let lease = go::parse_int(call.flag_text("lease"), 16).or_else(|reason| {
+        let message = format!("bad lease ID ({reason}), expecting ID in Hex");
         fail(exit::BAD_ARGS, message)
     })?;
     Ok(PutRequest {
@@ -267,8 +267,8 @@ fn check_exclusive(call: &Invocation, first: &str, second: &str) -> Result<(), S
     if !(call.flag_bool(first) && call.flag_bool(second)) {
         return Ok(());
     }
-    let why = format!("`--{first}` and `--{second}` cannot be set at the same time, choose one");
-    fail(exit::BAD_ARGS, why)
+    let reason = format!("`--{first}` and `--{second}` cannot be set at the same time, choose one");
+    fail(exit::BAD_ARGS, reason)
 }
 
 /// Returns a request's `(key, range_end)`. Fails if `end` is given together with `--prefix` or `--from-key`.
@@ -278,9 +278,9 @@ fn checked_range(
     end: Option<&String>,
 ) -> Result<(Bytes, Bytes), StopReason> {
     if end.is_some() && (call.flag_bool("prefix") || call.flag_bool("from-key")) {
-        let why =
+        let reason =
             "too many arguments, only accept one argument when `--prefix` or `--from-key` is set";
-        return fail(exit::BAD_ARGS, why);
+        return fail(exit::BAD_ARGS, reason);
     }
     Ok(key_range(call, key, end))
 }

@@ -17,7 +17,7 @@ pub(crate) const LEASE: Command = Command::new(
     Command::new("grant <ttl>", "Create a lease with a TTL in seconds").with_handler(|call| {
         let [ttl] = exact_args(call, "lease grant command needs TTL argument")?;
         let ttl = go::parse_int(&ttl, 10);
-        let ttl = ttl.or_else(|why| fail(exit::BAD_ARGS, format!("bad TTL ({why})")))?;
+        let ttl = ttl.or_else(|error| fail(exit::BAD_ARGS, format!("bad TTL ({error})")))?;
         let id = LeaseId::NONE;
         let request = Request::LeaseGrant(LeaseGrantRequest { ttl, id });
         run_with_timeout(call, wrap_store_request(request), Subcommand::LeaseGrant)
@@ -66,8 +66,8 @@ pub(crate) const LEASE: Command = Command::new(
 
 /// Parses a hexadecimal lease ID.
 fn parse_lease_id(text: &str) -> Result<LeaseId, StopReason> {
-    go::parse_int(text, 16).map(LeaseId).or_else(|why| {
-        let message = format!("bad lease ID arg ({why}), expecting ID in Hex");
+    go::parse_int(text, 16).map(LeaseId).or_else(|error| {
+        let message = format!("bad lease ID arg ({error}), expecting ID in Hex");
         fail(exit::BAD_ARGS, message)
     })
 }

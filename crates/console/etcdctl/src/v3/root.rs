@@ -47,8 +47,8 @@ const MAKE_MIRROR: Command = Command::new(
             "`--dest-prefix` and `--no-dest-prefix` cannot be set at the same time, choose one";
         return fail(exit::BAD_ARGS, conflict);
     }
-    let why = "only one cluster is simulated, so there is no destination";
-    fail(exit::ERROR, why)
+    let message = "only one cluster is simulated, so there is no destination";
+    fail(exit::ERROR, message)
 })
 .with_flags(&[
     Flag::text("prefix", "key prefix to mirror"),
@@ -89,6 +89,6 @@ fn run_check(call: &mut Invocation) -> Result<NextStep, StopReason> {
     if !["s", "small", "m", "medium", "l", "large", "xl", "xLarge"].contains(&load) {
         return fail(exit::BAD_FEATURE, format!("unknown load option {load}"));
     }
-    let why = "time and memory are simulated, so a benchmark would be meaningless";
-    fail(exit::ERROR, why)
+    let message = "time and memory are simulated, so a benchmark would be meaningless";
+    fail(exit::ERROR, message)
 }

@@ -44,9 +44,9 @@ fn save(call: &mut Invocation) -> Result<NextStep, StopReason> {
     }
     // etcdctl writes to a temporary `.part` file and then renames it.
     let part = format!("{path}.part");
-    if let Some(why) = call.env.unwritable_reason(&part) {
-        let why = why.to_lowercase();
-        let message = format!("could not open {part} (open {part}: {why})");
+    if let Some(reason) = call.env.unwritable_reason(&part) {
+        let reason = reason.to_lowercase();
+        let message = format!("could not open {part} (open {part}: {reason})");
         return fail(exit::INTERRUPTED, message);
     }
     let rename_error = if path.is_empty() {

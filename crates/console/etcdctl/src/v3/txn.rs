@@ -66,8 +66,8 @@ fn read_line<'a>(call: &mut Invocation<'a>) -> Result<Option<&'a str>, StopReaso
 fn parse_op(call: &mut Invocation, line: &str) -> Result<RequestOp, StopReason> {
     let words = split_words(call.release(), line)?;
     if words.len() < 2 {
-        let why = format!("invalid txn compare request: {line}");
-        return fail(exit::INVALID_INPUT, why);
+        let message = format!("invalid txn compare request: {line}");
+        return fail(exit::INVALID_INPUT, message);
     }
     let invalid = || fail(exit::INVALID_INPUT, format!("invalid txn request: {line}"));
     let (path, rest) = cobra::find_command(call.release(), &TXN_COMMANDS, &words);
@@ -126,8 +126,8 @@ pub(super) fn split_words(release: &Release, line: &str) -> Result<Vec<String>, 
             Some(bytes) => Ok(String::from_utf8_lossy(bytes).into_owned()),
             None => {
                 let version = release.version.release();
-                let why = format!("etcdctl {version} cannot parse the quotes in {word}");
-                fail(2, why)
+                let message = format!("etcdctl {version} cannot parse the quotes in {word}");
+                fail(2, message)
             }
         },
         b'"' => match go::unquote(word) {

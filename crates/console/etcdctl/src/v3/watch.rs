@@ -46,7 +46,7 @@ fn watch(call: &mut Invocation) -> Result<NextStep, StopReason> {
     }
     let keys = key_range_args(call, command);
     let client = connect(call)?;
-    let request = watch_request(call, &keys).or_else(|why| fail(exit::BAD_ARGS, why))?;
+    let request = watch_request(call, &keys).or_else(|error| fail(exit::BAD_ARGS, error))?;
     let subcommand = Subcommand::Watch {
         exec_commands: vec![command.to_vec()],
         interactive: false,
@@ -161,7 +161,7 @@ pub(crate) fn parse_watch_line(
             let raw = &words[1..];
             let command = exec_args(raw)?;
             let values = ParsedArgs::parse(raw, &call.accepted_flags);
-            call.parsed = values.or_else(|why| fail(exit::BAD_ARGS, why))?;
+            call.parsed = values.or_else(|error| fail(exit::BAD_ARGS, error))?;
             match (call.args().is_empty(), key.is_empty()) {
                 (true, true) if command.is_empty() => return fail(exit::BAD_ARGS, ERR_ARG_COUNT),
                 (false, false) if command.is_empty() => {
@@ -171,7 +171,7 @@ pub(crate) fn parse_watch_line(
             }
             match watch_request(&call, &key_range_args(&call, command)) {
                 Ok(request) => return Ok(Some((Input::Watch(request), command.to_vec()))),
-                Err(why) => out.eprintln(&format!("Invalid command {line} ({why})")),
+                Err(error) => out.eprintln(&format!("Invalid command {line} ({error})")),
             }
         }
         Some(_) => out.eprintln(&format!("Invalid command {line} (only support watch)")),

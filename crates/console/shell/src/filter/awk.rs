@@ -231,8 +231,8 @@ impl Awk {
     fn matches_condition(&self, line: &str, fields: &[&str]) -> bool {
         match &self.condition {
             Condition::Always => true,
-            Condition::Matches(value, pattern, wanted) => {
-                pattern.is_match(&self.eval(value, line, fields)) == *wanted
+            Condition::Matches(value, pattern, should_match) => {
+                pattern.is_match(&self.eval(value, line, fields)) == *should_match
             }
             Condition::Truthy(value) => !matches!(&self.eval(value, line, fields)[..], "" | "0"),
             Condition::Comparison(left, op, right) => {

@@ -63,7 +63,7 @@ fn print_line(line: &str, out: &mut String) {
 
 /// Starts the filter named by `words[0]`, with the remaining words as its arguments.
 pub fn start(words: &[String], read: ReadFile) -> Result<FilterProcess, StartError> {
-    let usage_error = |why| (EXIT_USAGE, why);
+    let usage_error = |error| (EXIT_USAGE, error);
     let [name, rest @ ..] = words else {
         return Err(usage_error("expected a command after |".to_owned()));
     };
@@ -77,7 +77,7 @@ pub fn start(words: &[String], read: ReadFile) -> Result<FilterProcess, StartErr
         "cut" => cut::cut(rest),
         "paste" => paste::paste(rest),
         "awk" => awk::awk(rest),
-        "sed" => Ok(sed::sed(rest).map_err(|why| (1, why))?),
+        "sed" => Ok(sed::sed(rest).map_err(|error| (1, error))?),
         "tr" => bytes::tr(rest),
         "base64" => bytes::base64(rest),
         "hexdump" => bytes::hexdump(rest),

@@ -102,7 +102,7 @@ impl FilterProcess {
         for file in std::mem::take(&mut self.file_contents) {
             match file {
                 Some(Ok(text)) => texts.push(text),
-                Some(Err(why)) => self.read_errors.push(format!("{}: {why}", self.name)),
+                Some(Err(error)) => self.read_errors.push(format!("{}: {error}", self.name)),
                 None => texts.push(self.stdin_buffer.clone()),
             }
         }
@@ -129,13 +129,13 @@ impl FilterProcess {
     }
 
     pub fn exit_status(&self) -> ExitCodeAndError {
-        let (code, why) = self.filter.exit_status();
+        let (code, error) = self.filter.exit_status();
         if self.read_errors.is_empty() {
-            return (code, why);
+            return (code, error);
         }
         let is_strict = EXIT_2_ON_READ_ERROR.contains(&&self.name[..]);
         let code = if is_strict { 2 } else { 1 };
-        let all = self.read_errors.iter().cloned().chain(why);
+        let all = self.read_errors.iter().cloned().chain(error);
         (code, Some(all.collect::<Vec<_>>().join("\n")))
     }
 }

@@ -37,7 +37,7 @@ pub(super) fn compile_regex(
     let built = RegexBuilder::new(&translated)
         .case_insensitive(ignore_case)
         .build();
-    built.map_err(|why| format!("{utility}: {text}: {why}"))
+    built.map_err(|error| format!("{utility}: {text}: {error}"))
 }
 
 fn translate_posix(utility: &str, pattern: &str, basic: bool) -> Result<String, String> {

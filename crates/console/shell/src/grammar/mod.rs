@@ -138,8 +138,8 @@ enum ListEnd {
     DoneKeyword,
 }
 
-fn syntax_error<T>(why: impl Into<String>) -> Result<T, SyntaxError> {
-    Err(SyntaxError::Invalid(why.into()))
+fn syntax_error<T>(message: impl Into<String>) -> Result<T, SyntaxError> {
+    Err(SyntaxError::Invalid(message.into()))
 }
 
 // Scanning.

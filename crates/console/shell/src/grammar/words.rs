@@ -93,11 +93,11 @@ impl Parser<'_> {
                     }
                 }
             }
-            let list = parse_at_depth(&text, self.depth).map_err(|why| match why {
+            let list = parse_at_depth(&text, self.depth).map_err(|error| match error {
                 SyntaxError::Incomplete => {
                     SyntaxError::Invalid(format!("`{text}` is not a command"))
                 }
-                why => why,
+                error => error,
             })?;
             word.push(WordPart::CommandSubstitution(list, quoted));
             return Ok(());

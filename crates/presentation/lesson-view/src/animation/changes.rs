@@ -11,12 +11,12 @@ const MAX_VALUE_CHARS: usize = 9;
 pub(super) fn update_state(state: &mut ClusterState, frame: &Frame) -> Vec<Change> {
     let mut changes = member_changes(state, frame);
     let sides = frame
-        .groups
+        .partition_groups
         .iter()
         .map(|side| side.iter().map(|id| id.0).collect());
     let sides: Vec<Vec<u64>> = sides.collect();
     if sides != state.partition_sides {
-        changes.push(Change::Sides(sides));
+        changes.push(Change::PartitionSides(sides));
     }
     changes.extend(client_changes(state, frame));
     for change in &changes {
@@ -29,7 +29,7 @@ fn member_changes(state: &ClusterState, frame: &Frame) -> Vec<Change> {
     let started = frame.members.iter().zip(&frame.log.rows);
     let started = started.map(|(member, log)| (member.id.0, faq_member(member, log, frame)));
     let unstarted = frame
-        .unstarted
+        .unstarted_members
         .iter()
         .map(|(id, _)| (id.0, FaqMember::new(FaqRole::Unstarted, 0)));
     let members: Vec<(u64, FaqMember)> = started.chain(unstarted).collect();
@@ -48,7 +48,7 @@ fn member_changes(state: &ClusterState, frame: &Frame) -> Vec<Change> {
 fn client_changes(state: &ClusterState, frame: &Frame) -> Vec<Change> {
     let mut changes = Vec::new();
     for client in &frame.clients {
-        let Some(operation) = client.operation.as_ref().or(client.last.as_ref()) else {
+        let Some(operation) = client.operation.as_ref().or(client.last_completed.as_ref()) else {
             continue;
         };
         let (letter, member) = (client_letter(client.id), client.member.0);
@@ -75,11 +75,11 @@ fn client_outcome(outcome: &OutcomeView) -> ClientOutcome {
     let message = |error: &str| error.trim_start_matches("Error: ").to_owned();
     match outcome {
         OutcomeView::Pending => ClientOutcome::Pending,
-        OutcomeView::Done(lines) => {
+        OutcomeView::Succeeded(lines) => {
             ClientOutcome::Ok(truncate(lines.last().map_or("", String::as_str)))
         }
         OutcomeView::Failed(error) => ClientOutcome::Failed(message(error)),
-        OutcomeView::Indeterminate(error) => ClientOutcome::Unknown(message(error)),
+        OutcomeView::Indeterminate(error) => ClientOutcome::Indeterminate(message(error)),
     }
 }
 
@@ -91,9 +91,9 @@ fn truncate(text: &str) -> String {
 fn faq_member(member: &MemberView, log: &LogRow, frame: &Frame) -> FaqMember {
     let machine = &member.machine;
     let role = match member.role {
-        RoleView::Crashed if machine.failure.is_some() => FaqRole::RefusesToStart,
+        RoleView::Crashed if machine.startup_error.is_some() => FaqRole::RefusesToStart,
         RoleView::Crashed => FaqRole::Crashed,
-        RoleView::Leader if frame.vitals.leader == Some(member.id) => FaqRole::Leader,
+        RoleView::Leader if frame.health.leader == Some(member.id) => FaqRole::Leader,
         RoleView::Leader => FaqRole::StaleLeader,
         RoleView::Candidate | RoleView::PreCandidate => FaqRole::Candidate,
         RoleView::Follower if member.learner => FaqRole::Learner,
@@ -109,7 +109,7 @@ fn faq_member(member: &MemberView, log: &LogRow, frame: &Frame) -> FaqMember {
         fault: match member.role {
             RoleView::Crashed => None,
             _ if machine.paused => Some(NonCrashFault::Paused),
-            _ if machine.expired => Some(NonCrashFault::ExpiredCertificate),
+            _ if machine.has_expired_certificates => Some(NonCrashFault::ExpiredCertificate),
             _ if machine.disk_stalled || machine.disk_slow => Some(NonCrashFault::SlowDisk),
             _ => None,
         },

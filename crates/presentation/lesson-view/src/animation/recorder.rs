@@ -9,7 +9,7 @@ use quorum_script::Failure;
 use quorum_sim::{FlightId, SimTime};
 use quorum_timeline::{Position, Saved, Session};
 use quorum_view::flights::flight_view;
-use quorum_view::{FlightView, Names, frame};
+use quorum_view::{InFlightMessageView, Names, frame};
 use std::collections::BTreeSet;
 
 /// Runs a lesson's script and returns the scenes of its FAQ page animation, one per scripted step.
@@ -19,8 +19,8 @@ use std::collections::BTreeSet;
 pub fn faq_scenes(lesson: &Lesson) -> Result<Vec<FaqScene>, Failure> {
     let (mut session, played) = play(lesson)?;
     let (mut scenes, mut state) = (Vec::new(), ClusterState::default());
-    for span in played.steps.iter().filter(|step| step.from < step.end) {
-        session.seek_position(span.from);
+    for span in played.steps.iter().filter(|step| step.start < step.end) {
+        session.seek_position(span.start);
         let mut step = RecordedStep::record(&mut session, span.end, &mut state);
         if scenes.is_empty() {
             // Omit client requests from the setup script, which the viewer has not seen.
@@ -39,7 +39,7 @@ struct RecordedStep {
     /// The changes since the end of the previous scene. For the first scene, they are the complete state.
     initial_changes: Vec<Change>,
     timed_changes: Vec<(SimTime, Change)>,
-    flights: Vec<FlightView>,
+    flights: Vec<InFlightMessageView>,
     lost_flights: BTreeSet<FlightId>,
 }
 
@@ -102,13 +102,13 @@ impl RecordedStep {
     /// and label. Drops all heartbeats if the scene sends log entries, and drops any heartbeat response whose heartbeat
     /// isn't shown.
     fn drop_redundant_flights(&mut self) {
-        let is_append = |flight: &FlightView| flight.label.starts_with("append");
+        let is_append = |flight: &InFlightMessageView| flight.label.starts_with("append");
         let sends_entries = self.flights.iter().any(is_append);
         let heartbeats: BTreeSet<(Address, Address, SimTime)> = { self.flights.iter() }
             .filter(|flight| flight.label == "heartbeat")
             .map(|flight| (flight.to, flight.from, flight.arrives))
             .collect();
-        let is_heartbeat_reply = |flight: &FlightView| {
+        let is_heartbeat_reply = |flight: &InFlightMessageView| {
             let mut asked = heartbeats.iter();
             asked.any(|(from, to, arrives)| {
                 (*from, *to) == (flight.from, flight.to) && *arrives <= flight.sent

@@ -88,7 +88,7 @@ pub enum ClientOutcome {
     /// An error after which the request has no effect.
     Failed(String),
     /// An error after which the request may still take effect.
-    Unknown(String),
+    Indeterminate(String),
 }
 
 #[derive(Clone, Default, Debug)]
@@ -135,7 +135,7 @@ impl ClusterState {
         match change {
             Change::Member(id, member) => _ = self.members.insert(*id, member.clone()),
             Change::MemberRemoved(id) => _ = self.members.remove(id),
-            Change::Sides(sides) => self.partition_sides.clone_from(sides),
+            Change::PartitionSides(sides) => self.partition_sides.clone_from(sides),
             Change::Request {
                 client,
                 member,
@@ -162,7 +162,7 @@ impl ClusterState {
 pub(super) enum Change {
     Member(u64, FaqMember),
     MemberRemoved(u64),
-    Sides(Vec<Vec<u64>>),
+    PartitionSides(Vec<Vec<u64>>),
     Request {
         client: String,
         member: u64,

@@ -64,7 +64,7 @@ fn format_change(change: &Change) -> String {
     match change {
         Change::Member(id, member) => format!("member {id} {}", format_member(member)),
         Change::MemberRemoved(id) => format!("member {id} gone 0"),
-        Change::Sides(sides) => {
+        Change::PartitionSides(sides) => {
             let mut row = "sides".to_owned();
             for side in sides {
                 let ids: Vec<String> = side.iter().map(u64::to_string).collect();
@@ -81,7 +81,7 @@ fn format_change(change: &Change) -> String {
             ClientOutcome::Pending => format!("gets {client} nothing"),
             ClientOutcome::Ok(response) => format!("gets {client} ok {response}"),
             ClientOutcome::Failed(error) => format!("gets {client} failed {error}"),
-            ClientOutcome::Unknown(error) => format!("gets {client} unknown {error}"),
+            ClientOutcome::Indeterminate(error) => format!("gets {client} unknown {error}"),
         },
     }
 }
@@ -120,8 +120,8 @@ fn format_message(message: &FaqMessage) -> String {
     let shape = match message.shape {
         None => "lost",
         Some(MessageShape::Request) => "request",
-        Some(MessageShape::Granted) => "granted",
-        Some(MessageShape::Refused) => "refused",
+        Some(MessageShape::Success) => "granted",
+        Some(MessageShape::Failure) => "refused",
     };
     let (term, duration_ms, label) = (message.term, message.duration_ms, &message.label);
     format!("sends {from} {to} {shape} {term} {duration_ms} {label}")

@@ -1,7 +1,7 @@
 //! The clock of a scene. Simulated time is slowed down while a visible message is in flight, and sped up otherwise.
 
 use quorum_sim::SimTime;
-use quorum_view::FlightView;
+use quorum_view::InFlightMessageView;
 use std::collections::BTreeSet;
 
 /// The animation time that a message with the median latency spends in flight.
@@ -17,7 +17,7 @@ const MAX_SCENE_MS: u64 = 6_000;
 pub(super) struct TimeMap(Vec<(SimTime, u64)>);
 
 impl TimeMap {
-    pub fn new(changes: impl Iterator<Item = SimTime>, flights: &[FlightView]) -> TimeMap {
+    pub fn new(changes: impl Iterator<Item = SimTime>, flights: &[InFlightMessageView]) -> TimeMap {
         let ends = flights
             .iter()
             .flat_map(|flight| [flight.sent, flight.arrives]);
@@ -34,7 +34,7 @@ impl TimeMap {
         for pair in times.windows(2) {
             points.push((pair[0], elapsed));
             let is_in_flight =
-                |flight: &FlightView| flight.sent <= pair[0] && pair[1] <= flight.arrives;
+                |flight: &InFlightMessageView| flight.sent <= pair[0] && pair[1] <= flight.arrives;
             let longest = if flights.iter().any(is_in_flight) {
                 MESSAGE_FLIGHT_MS
             } else {

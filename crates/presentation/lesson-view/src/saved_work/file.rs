@@ -24,18 +24,18 @@ pub struct WorkFile {
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum ImportError {
     /// The file is not a result of *Export*.
-    Foreign,
-    Damaged,
+    UnknownFormat,
+    Corrupt,
     /// The file is from a later version.
-    Newer,
+    NewerVersion,
 }
 
 impl ImportError {
     pub fn message(self) -> &'static str {
         match self {
-            ImportError::Foreign => tr!("welcome.no-progress"),
-            ImportError::Damaged => tr!("welcome.damaged-progress"),
-            ImportError::Newer => tr!("welcome.newer-progress"),
+            ImportError::UnknownFormat => tr!("welcome.no-progress"),
+            ImportError::Corrupt => tr!("welcome.damaged-progress"),
+            ImportError::NewerVersion => tr!("welcome.newer-progress"),
         }
     }
 }
@@ -60,10 +60,10 @@ fn encode_line<T: Codec>(kind: &str, name: String, value: T) -> String {
 
 fn decode_value<T: Codec + Default>(text: &str) -> Result<(String, T), ImportError> {
     let bytes = link_codec::read(text).map_err(|error| match error {
-        OpenError::Newer(_) => ImportError::Newer,
-        _ => ImportError::Damaged,
+        OpenError::Newer(_) => ImportError::NewerVersion,
+        _ => ImportError::Corrupt,
     })?;
-    let Named(name, value) = codec::decode(&bytes).map_err(|_| ImportError::Damaged)?;
+    let Named(name, value) = codec::decode(&bytes).map_err(|_| ImportError::Corrupt)?;
     Ok((name, value))
 }
 
@@ -99,11 +99,11 @@ impl WorkFile {
         let Some(version) = lines.first().and_then(|it| it.strip_prefix(HEADER)) else {
             return WorkFile::from_lists(&lines);
         };
-        if version.parse::<u32>().map_err(|_| ImportError::Damaged)? > FORMAT_VERSION {
-            return Err(ImportError::Newer);
+        if version.parse::<u32>().map_err(|_| ImportError::Corrupt)? > FORMAT_VERSION {
+            return Err(ImportError::NewerVersion);
         }
         let [_, body @ .., LAST_LINE] = &lines[..] else {
-            return Err(ImportError::Damaged);
+            return Err(ImportError::Corrupt);
         };
         let mut file = WorkFile::default();
         for line in body {
@@ -113,7 +113,7 @@ impl WorkFile {
                 Some(("experiment", value)) => {
                     file.experiments.push(decode_value::<String>(value)?.0)
                 }
-                _ => return Err(ImportError::Damaged),
+                _ => return Err(ImportError::Corrupt),
             }
         }
         Ok(file)
@@ -128,9 +128,9 @@ impl WorkFile {
             .flat_map(|(line, text)| text.split_ascii_whitespace().map(move |it| (line, it)));
         for (line, entry) in entries {
             let error = if file.lessons.is_empty() {
-                ImportError::Foreign
+                ImportError::UnknownFormat
             } else {
-                ImportError::Damaged
+                ImportError::Corrupt
             };
             let entry = entry
                 .rsplit_once(':')
@@ -150,7 +150,7 @@ impl WorkFile {
             file.lessons.push((name.replace("%20", " "), work));
         }
         if file.lessons.is_empty() {
-            Err(ImportError::Foreign)
+            Err(ImportError::UnknownFormat)
         } else {
             Ok(file)
         }
@@ -199,7 +199,7 @@ mod tests {
             for text in [&text[..at], &changed] {
                 assert_eq!(
                     WorkFile::from_text(text),
-                    Err(ImportError::Damaged),
+                    Err(ImportError::Corrupt),
                     "{text}"
                 );
             }
@@ -208,17 +208,17 @@ mod tests {
 
     #[test]
     fn error_tells_a_foreign_file_from_a_damaged_or_newer_one() {
-        use ImportError::{Damaged, Foreign, Newer};
+        use ImportError::{Corrupt, NewerVersion, UnknownFormat};
         for (text, error) in [
-            ("", Foreign),
-            ("A shopping list", Foreign),
-            ("12:30", Foreign),
-            ("localhost:8080", Foreign),
-            ("{\"a\":1}", Foreign),
-            ("keys:done one-mem", Damaged),
-            ("keys:done\nkeys:yes", Damaged),
-            ("keys:done\nkeys:1\nkeys:1", Damaged),
-            ("quorum saved work, version 2\nend", Newer),
+            ("", UnknownFormat),
+            ("A shopping list", UnknownFormat),
+            ("12:30", UnknownFormat),
+            ("localhost:8080", UnknownFormat),
+            ("{\"a\":1}", UnknownFormat),
+            ("keys:done one-mem", Corrupt),
+            ("keys:done\nkeys:yes", Corrupt),
+            ("keys:done\nkeys:1\nkeys:1", Corrupt),
+            ("quorum saved work, version 2\nend", NewerVersion),
         ] {
             assert_eq!(WorkFile::from_text(text), Err(error), "{text}");
         }

@@ -10,7 +10,7 @@ pub use poster::{cut_links_url_value, roles_url_value};
 use percent_encoding::{AsciiSet, NON_ALPHANUMERIC, percent_decode_str, utf8_percent_encode};
 use quorum_base::escape_markup;
 use quorum_timeline::MAX_LINK;
-use quorum_view::wording::Wording;
+use quorum_view::wording::ToLocalizedString;
 use std::fmt::Write;
 
 /// A lesson as offered for sharing or embedding.

@@ -37,18 +37,23 @@ pub fn states_alt_text(session: &Session, size: (f64, f64)) -> String {
         &replication,
         viewport,
     );
-    let taken = view.arrows.iter().filter(|it| it.taken.is_some());
+    let taken = view.arrows.iter().filter(|it| it.just_taken_term.is_some());
     let segments = view.terms.bars.iter().flat_map(|it| &it.segments);
     let facts = (view.boxes.iter().map(|it| &it.description))
         .chain(taken.map(|it| &it.description))
         .chain(segments.map(|it| &it.description))
-        .chain(view.terms.tails.iter().map(|it| &it.description));
+        .chain(
+            view.terms
+                .stale_leader_spans
+                .iter()
+                .map(|it| &it.description),
+        );
     join_sentences(tr!("states.diagram"), facts)
 }
 
 /// Describes the quorum table row by row.
 pub fn quorum_alt_text(session: &Session, size: (f64, f64)) -> String {
-    let table = QuorumTable::new(frame(session).vitals.voters, size, false);
+    let table = QuorumTable::new(frame(session).health.voters, size, false);
     join_sentences(
         tr!("quorum.title"),
         table.rows.iter().map(|it| &it.description),
@@ -57,7 +62,7 @@ pub fn quorum_alt_text(session: &Session, size: (f64, f64)) -> String {
 
 /// Describes a sequence diagram by its first messages and events.
 pub fn sequence_alt_text(session: &Session, options: &DiagramOptions) -> String {
-    let lines = Figure::new(session, options, FigureKind::Still).transcript;
+    let lines = Figure::new(session, options, FigureKind::StaticImage).transcript;
     let text = join_sentences(
         tr!("sequence.paper.title"),
         lines.iter().take(MAX_SEQUENCE_LINES),
@@ -116,7 +121,7 @@ fn describe_actions(clip: &Clip) -> String {
         .take_while(|it| it.step > first.position.step);
     let actions = actions.filter(|it| !it.action.is_setup()).take(MAX_ACTIONS);
     let mut sentences: Vec<String> = actions
-        .map(|it| end.names.action_sentence(&it.action) + ".")
+        .map(|it| end.names.capitalized_action_text(&it.action) + ".")
         .collect();
     sentences.push(tr!("image.alt.animation", members = cluster_size(&session)));
     sentences.reverse();

@@ -33,18 +33,18 @@ pub(crate) fn notable_events(
     range: TimeRange,
 ) -> Vec<(SimTime, NotableEventKind)> {
     let actions = action_positions(session).map(|at| (at.time, NotableEventKind::Action));
-    let marks = session.summary().markers().iter().map(|mark| {
-        let kind = match mark.what {
+    let marker_events = session.summary().markers().iter().map(|marker| {
+        let kind = match marker.what {
             MarkerKind::Violated => NotableEventKind::Violation,
             MarkerKind::Elected(..) => NotableEventKind::Election,
             MarkerKind::Committed(_) => NotableEventKind::Commit,
             // A timed fault ends without a recorded action, so these markers count as actions too.
             MarkerKind::Crashed(_) | MarkerKind::Restarted(_) => NotableEventKind::Action,
         };
-        (mark.at.time, kind)
+        (marker.at.time, kind)
     });
     let mut all: Vec<_> = actions
-        .chain(marks)
+        .chain(marker_events)
         .filter(|(at, _)| range.from < *at && *at < range.to)
         .collect();
     all.shared_sort();
@@ -87,7 +87,7 @@ pub fn caption(session: &Session) -> String {
     let is_request = |action: &Action| matches!(action, Action::Request { .. });
     let ends_in_request = fresh.first().is_some_and(|it| is_request(&it.action));
     // The status line reports a request that is the latest action. Of several in flight, it reports only one.
-    let senders = frame.messages.iter().map(|flight| flight.from);
+    let senders = frame.messages_in_flight.iter().map(|flight| flight.from);
     let lists_requests = ends_in_request
         && fresh.get(1).is_some_and(|it| is_request(&it.action))
         && senders
@@ -98,7 +98,7 @@ pub fn caption(session: &Session) -> String {
         .iter()
         .skip(usize::from(ends_in_request && !lists_requests))
         .take(MAX_CAPTION_ACTIONS)
-        .map(|it| frame.names.action_sentence(&it.action));
+        .map(|it| frame.names.capitalized_action_text(&it.action));
     let mut texts: Vec<String> = actions.collect();
     texts.reverse();
     if !lists_requests {
@@ -167,9 +167,9 @@ fn campaign_start_time(session: &Session, elected: SimTime) -> SimTime {
 /// Advances the time `at` until the messages sent at that time are mid-flight, because the diagram hides a just-sent
 /// message behind its sender. The advance is capped so that the status line still describes the same event.
 fn mid_flight_time(session: &Session, at: SimTime) -> SimTime {
-    let mut then = session.clone();
-    then.seek(at);
-    let flights = frame(&then).messages;
+    let mut past_session = session.clone();
+    past_session.seek(at);
+    let flights = frame(&past_session).messages_in_flight;
     let sent = flights.iter().filter(|flight| flight.sent == at);
     let half = sent.map(|flight| flight.arrives.since(at) / 2).min();
     at.after(half.unwrap_or(0).min(HEADLINE_VISIBLE_US))
@@ -193,9 +193,9 @@ mod tests {
 
     fn captions_at(session: &Session, moments: &[SimTime]) -> Vec<String> {
         let caption_at = |at: &SimTime| {
-            let mut then = session.clone();
-            then.seek(*at);
-            caption(&then)
+            let mut past_session = session.clone();
+            past_session.seek(*at);
+            caption(&past_session)
         };
         moments.iter().map(caption_at).collect()
     }
@@ -261,7 +261,7 @@ mod tests {
             to: session.now(),
         };
         session.seek(storyboard_times(&session, range)[1]);
-        let flights = frame(&session).messages;
+        let flights = frame(&session).messages_in_flight;
         assert!(flights.iter().any(|flight| flight.sent == sent));
         assert!(
             sent < session.now(),

@@ -29,7 +29,7 @@ pub struct SvgFragment {
     /// The width and height, in pixels.
     pub size: (f64, f64),
     /// The area that contains visible content.
-    pub used: BoundingBox,
+    pub content_bounds: BoundingBox,
     /// The background colour, as a CSS value.
     pub background: String,
     /// The text colour, as a CSS value.
@@ -85,9 +85,9 @@ impl DrawnHandout {
             if !lines.is_empty() {
                 *top += lines.len() as f64 * LINE_HEIGHT + MARGIN_PX / 2.0;
             }
-            let (ink, face) = (&first.foreground, escape_markup(&first.font_family));
+            let (foreground, font_family) = (&first.foreground, escape_markup(&first.font_family));
             format!(
-                r#"<g fill="{ink}" font-family="{face}" font-size="{FONT_SIZE}" font-weight="{weight}">{}</g>"#,
+                r#"<g fill="{foreground}" font-family="{font_family}" font-size="{FONT_SIZE}" font-weight="{weight}">{}</g>"#,
                 lines.concat()
             )
         };
@@ -115,7 +115,7 @@ impl DrawnHandout {
 
 /// Returns an SVG file of `drawing`, cropped to its content plus a margin. `title` is the text for screen readers.
 pub fn single_image_svg(drawing: &SvgFragment, title: &str) -> String {
-    let used = drawing.used;
+    let used = drawing.content_bounds;
     let width = used.right - used.left + 2.0 * MARGIN_PX;
     let height = used.bottom - used.top + 2.0 * MARGIN_PX;
     let (x, y) = (MARGIN_PX - used.left, MARGIN_PX - used.top);
@@ -162,7 +162,7 @@ pub fn storyboard_svg(panels: &[StoryboardPanel]) -> Option<String> {
 
 fn render_panel(panel: &StoryboardPanel, number: usize, bottom: f64) -> String {
     let drawing = &panel.drawing;
-    let ((width, height), ink) = (drawing.size, &drawing.foreground);
+    let ((width, height), foreground) = (drawing.size, &drawing.foreground);
     let (inset, head) = (MARGIN_PX / 2.0, height + LINE_HEIGHT + 2.0);
     let lines = render_lines(
         &panel.caption,
@@ -171,7 +171,7 @@ fn render_panel(panel: &StoryboardPanel, number: usize, bottom: f64) -> String {
         height + 2.0 * LINE_HEIGHT + 4.0,
     );
     format!(
-        r#"{}<path d="M0 {height}H{width}M0 0H{width}V{bottom}H0Z" fill="none" stroke="{ink}" stroke-opacity="0.25"/><g fill="{ink}" font-family="{}" font-size="{FONT_SIZE}"><text x="{inset}" y="{head}" font-weight="700">{number}</text><text x="{}" y="{head}" font-size="13" text-anchor="end" opacity="0.7">{}</text>{}</g>"#,
+        r#"{}<path d="M0 {height}H{width}M0 0H{width}V{bottom}H0Z" fill="none" stroke="{foreground}" stroke-opacity="0.25"/><g fill="{foreground}" font-family="{}" font-size="{FONT_SIZE}"><text x="{inset}" y="{head}" font-weight="700">{number}</text><text x="{}" y="{head}" font-size="13" text-anchor="end" opacity="0.7">{}</text>{}</g>"#,
         drawing.content,
         escape_markup(&drawing.font_family),
         width - inset,
@@ -238,7 +238,7 @@ mod tests {
         SvgFragment {
             content: "<circle r=\"9\"/>".to_owned(),
             size: (400.0, 300.0),
-            used: BoundingBox {
+            content_bounds: BoundingBox {
                 left: 100.0,
                 top: 50.0,
                 right: 300.0,

@@ -69,7 +69,7 @@ impl BlockWriter {
             TranscriptError::Action(recorded) => tr!(
                 "code-block.no-statement",
                 time = recorded.time,
-                action = self.names.action_sentence(&recorded.action)
+                action = self.names.capitalized_action_text(&recorded.action)
             ),
             TranscriptError::Option(name) => tr!("code-block.no-option", name = name),
             TranscriptError::TooLong => tr!("code-block.too-long").to_owned(),

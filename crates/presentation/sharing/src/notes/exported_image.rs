@@ -10,7 +10,7 @@ use std::ops::Range;
 use xxhash_rust::xxh3::xxh3_64;
 
 /// The end of the name of a folder that an export creates.
-pub(super) const IMAGE_FOLDER_END: &str = "-images/";
+pub(super) const IMAGE_FOLDER_SUFFIX: &str = "-images/";
 
 /// Returns the stamp for an image with this path and this generated alt text.
 pub(super) fn stamp(path: &str, alt: &str) -> String {
@@ -57,7 +57,7 @@ impl<'a> EarlierExport<'a> {
     /// Returns `None` if `block` has never been exported. `folder` is the file's own image folder, and `title` the
     /// block's title or the stem made of it.
     pub fn find(text: &'a str, block: &'a CodeBlock, folder: &str, title: &str) -> Option<Self> {
-        let start = block.details? + DETAILS_START.len();
+        let start = block.details_offset? + DETAILS_START.len();
         let value = text[start..block.range.start]
             .strip_prefix("=\"")
             .and_then(|it| it.split_once('"'));
@@ -76,7 +76,7 @@ impl<'a> EarlierExport<'a> {
                 .unwrap_or_default();
             let had_title = directory.trim_start_matches("./") == folder
                 && (stem == distinct_stem("", &[]) || alt.starts_with(&format!("{stem}-")));
-            directory.ends_with(IMAGE_FOLDER_END)
+            directory.ends_with(IMAGE_FOLDER_SUFFIX)
                 && match hashes {
                     Some((name, _)) => name == hash(file_name(&url)),
                     None => stem == without_number(&distinct_stem(title, &[])) || had_title,

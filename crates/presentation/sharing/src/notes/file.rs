@@ -1,6 +1,6 @@
 //! A Markdown file that an author has opened, and the images of its blocks.
 
-use super::exported_image::{EarlierExport, IMAGE_FOLDER_END, stem_of};
+use super::exported_image::{EarlierExport, IMAGE_FOLDER_SUFFIX, stem_of};
 use super::file_names::{distinct_stem, file_stem};
 use super::rewrite::{IllustratedBlock, with_images};
 use quorum_base::BOM;
@@ -142,7 +142,7 @@ impl NotesFile {
 
     /// Each file has a folder of its own, so the same title in the notes beside it overwrites nothing.
     fn image_folder(&self) -> String {
-        file_stem(self.stem()).unwrap_or_else(|| "notes".to_owned()) + IMAGE_FOLDER_END
+        file_stem(self.stem()).unwrap_or_else(|| "notes".to_owned()) + IMAGE_FOLDER_SUFFIX
     }
 
     fn earlier_export<'a>(
@@ -200,7 +200,7 @@ impl NotesFile {
     }
 
     /// Returns the file with each block below its image. A block that has none in `images` stays as it is.
-    pub fn illustrated(&self, images: &[Option<BlockImage>]) -> String {
+    pub fn text_with_images(&self, images: &[Option<BlockImage>]) -> String {
         let blocks = self.blocks.iter().zip(images).filter_map(|(block, image)| {
             let BlockImage { path, alt } = image.as_ref()?;
             let earlier = self.earlier_export(block, &stem_of(path));

@@ -21,12 +21,16 @@ pub fn file_stem(title: &str) -> Option<String> {
         }
     }
     let stem = stem.trim_matches('-');
-    let suffix = if is_device(stem) { "-cluster" } else { "" };
+    let suffix = if is_windows_reserved_name(stem) {
+        "-cluster"
+    } else {
+        ""
+    };
     (!stem.is_empty()).then(|| format!("{stem}{suffix}"))
 }
 
 /// Returns whether Windows reserves the name, whatever its extension.
-fn is_device(stem: &str) -> bool {
+fn is_windows_reserved_name(stem: &str) -> bool {
     let port = stem.strip_prefix("com").or(stem.strip_prefix("lpt"));
     ["con", "prn", "aux", "nul"].contains(&stem)
         || port.is_some_and(|it| it.chars().count() == 1 && !it.starts_with(char::is_alphabetic))

@@ -45,12 +45,19 @@ pub(super) fn with_images<'a>(
             replace(earlier.stamp_range.start, earlier.stamp_range.end, &stamp);
             continue;
         }
-        let (start, end) = (block.details.unwrap_or(block.range.start), block.range.end);
+        let (start, end) = (
+            block.details_offset.unwrap_or(block.range.start),
+            block.range.end,
+        );
         let line = Line::before(text, start);
         let (next, gap) = (line.continuation(), line.blank() + &line.continuation());
         // An image right below a paragraph or an HTML block would be a part of it.
-        if !block.is_first && !is_blank(line.above.rsplit(['\n', '\r']).next()) {
-            replace(line.above.len(), line.above.len(), &line.blank());
+        if !block.is_first && !is_blank(line.preceding_text.rsplit(['\n', '\r']).next()) {
+            replace(
+                line.preceding_text.len(),
+                line.preceding_text.len(),
+                &line.blank(),
+            );
         }
         replace(start, start, &(markdown_image(alt, path, None) + &gap));
         if let Some(earlier) = earlier {
@@ -81,9 +88,9 @@ pub(super) fn with_images<'a>(
 /// The line in which a block starts.
 struct Line<'a> {
     /// The text before the line, without the last line ending.
-    above: &'a str,
+    preceding_text: &'a str,
     /// The indentation and the `>` with which a further line stays in the same list items and quotes.
-    margin: String,
+    continuation_prefix: String,
     ending: &'static str,
 }
 
@@ -91,35 +98,39 @@ impl Line<'_> {
     fn before(text: &str, offset: usize) -> Line<'_> {
         let (before, rest) = text.split_at(offset);
         let (above, markers) = before.rsplit_once(['\n', '\r']).unwrap_or(("", before));
-        let mut margin = String::new();
+        let mut continuation_prefix = String::new();
         for character in markers.chars() {
             if "> \t".contains(character) {
-                margin.push(character);
+                continuation_prefix.push(character);
             } else {
                 // The first space after `>` belongs to the quote, and doesn't indent.
-                margin += if margin.ends_with('>') { "  " } else { " " };
+                continuation_prefix += if continuation_prefix.ends_with('>') {
+                    "  "
+                } else {
+                    " "
+                };
             }
         }
         let ending = rest.find(['\n', '\r']).map_or("\n", |at| &rest[at..]);
         let ending = ["\r\n", "\r"].into_iter().find(|it| ending.starts_with(it));
         Line {
-            above: above
+            preceding_text: above
                 .strip_suffix('\r')
                 .filter(|_| before[above.len()..].starts_with('\n'))
                 .unwrap_or(above),
-            margin,
+            continuation_prefix,
             ending: ending.unwrap_or("\n"),
         }
     }
 
     /// Returns a line ending, and the start of the next line.
     fn continuation(&self) -> String {
-        format!("{}{}", self.ending, self.margin)
+        format!("{}{}", self.ending, self.continuation_prefix)
     }
 
     /// Returns a line ending, and a blank line without its own.
     fn blank(&self) -> String {
-        format!("{}{}", self.ending, self.margin.trim_end())
+        format!("{}{}", self.ending, self.continuation_prefix.trim_end())
     }
 }
 

@@ -20,7 +20,7 @@ fn paths(file: &NotesFile) -> Vec<Option<String>> {
 fn export_with(text: &str, format: ImageFormat, alt: &str) -> String {
     let file = open(text);
     let image = |path: Option<String>| Some(BlockImage::new(&path?, format, alt.to_owned()));
-    file.illustrated(&paths(&file).into_iter().map(image).collect::<Vec<_>>())
+    file.text_with_images(&paths(&file).into_iter().map(image).collect::<Vec<_>>())
 }
 
 fn export(text: &str) -> String {

@@ -184,7 +184,7 @@ fn choose_speed(world: &World, futile: &[NodeId]) -> SpeedLevel {
         return SpeedLevel::SlowMotion;
     }
     let repeats_elections = |id: NodeId| world.uses_paper_preset() && futile.contains(&id);
-    let matters = |ends: (Address, Address), packet: &Packet| match packet {
+    let is_relevant = |ends: (Address, Address), packet: &Packet| match packet {
         Packet::Raft(envelope) => match envelope.message {
             Message::PreVoteRequest { .. } => !futile.contains(&envelope.from),
             Message::PreVoteResponse { .. } => !futile.contains(&envelope.to),
@@ -205,7 +205,7 @@ fn choose_speed(world: &World, futile: &[NodeId]) -> SpeedLevel {
         _ => !has_load && !has_component_end(ends),
     };
     let flights = world.messages_in_flight().map(|(_, flight)| flight);
-    let flights = flights.filter(|f| f.held.is_none() && matters((f.from, f.to), &f.payload));
+    let flights = flights.filter(|f| f.held.is_none() && is_relevant((f.from, f.to), &f.payload));
     let is_busy = has_load || world.has_kubernetes();
     let disks = world
         .members()
@@ -272,15 +272,15 @@ fn futile_pre_voters(session: &Session) -> Vec<NodeId> {
     if running_nodes(world).all(|node| matches!(node.role(), Role::Follower | Role::Leader)) {
         return Vec::new();
     }
-    let outnumbered = running_nodes(world).filter(|node| !reaches_quorum(world, node));
-    let outnumbered: Vec<NodeId> = outnumbered.map(Node::id).collect();
+    let without_quorum = running_nodes(world).filter(|node| !reaches_quorum(world, node));
+    let without_quorum: Vec<NodeId> = without_quorum.map(Node::id).collect();
     let network = world.options().network;
     let round_trip_us = 2 * (network.latency_us + network.jitter_us);
     let lanes = session.summary().member_timelines().iter();
-    let mut lanes = lanes.filter(|lane| outnumbered.contains(&lane.member));
+    let mut lanes = lanes.filter(|lane| without_quorum.contains(&lane.member));
     let has_tried = lanes.any(|lane| {
         let mut past = lane.stretches.iter().rev();
-        past.find(|stretch| stretch.from.step <= session.steps())
+        past.find(|interval| interval.from.step <= session.steps())
             .is_some_and(|current| {
                 current.standing == MemberStatus::Candidate
                     && session.now().since(current.from.time) > round_trip_us
@@ -299,10 +299,10 @@ fn futile_pre_voters(session: &Session) -> Vec<NodeId> {
     let has_repeated = world.uses_paper_preset() && {
         let first_attempt = newest.max().unwrap_or_default().0 + 1;
         running_nodes(world)
-            .any(|node| outnumbered.contains(&node.id()) && node.term().0 > first_attempt)
+            .any(|node| without_quorum.contains(&node.id()) && node.term().0 > first_attempt)
     };
     if has_tried || has_repeated {
-        outnumbered
+        without_quorum
     } else {
         Vec::new()
     }

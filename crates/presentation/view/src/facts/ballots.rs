@@ -25,11 +25,11 @@ pub(crate) fn ballot_views(session: &Session, node: &Node) -> Vec<(NodeId, Ballo
 /// Returns the ballots that elected `leader`, or an empty list if it won more than `WON_BALLOTS_VISIBLE_US` ago.
 fn winning_ballots(session: &Session, leader: &Node) -> Vec<(NodeId, Option<Ballot>)> {
     let since = session.now().0.saturating_sub(WON_BALLOTS_VISIBLE_US);
-    let became = |event: &TraceEvent, wanted: Role| match &event.fact {
+    let became = |event: &TraceEvent, expected_role: Role| match &event.fact {
         TraceEventKind::Learned {
             member,
             event: Event::RoleChanged { role, .. },
-        } => *member == leader.id() && *role == wanted,
+        } => *member == leader.id() && *role == expected_role,
         _ => false,
     };
     let mut latest = session.trace().iter().rev();

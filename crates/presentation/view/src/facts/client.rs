@@ -26,8 +26,8 @@ pub fn client_views(session: &Session) -> Vec<ClientView> {
                 member,
                 operation: None,
                 pending: 0,
-                last: None,
-                load: world.workload_of(id).map(|load| load.per_second),
+                last_completed: None,
+                requests_per_second: world.workload_of(id).map(|load| load.per_second),
                 busy: world.programs().any(|running| running.client == id),
                 paused: world.is_stopped(id),
             });
@@ -44,14 +44,16 @@ pub fn client_views(session: &Session) -> Vec<ClientView> {
             continue;
         };
         let ended = operation.returned.as_ref().map(|(at, _)| *at);
-        if client.pending == 0 && client.last.is_none() {
+        if client.pending == 0 && client.last_completed.is_none() {
             client.member = operation.member;
             let is_shown = ended.is_none_or(|at| session.now().since(at) <= RESPONSE_VISIBLE_US);
             client.operation = is_shown.then(|| operation_view(operation));
         }
         match ended {
             None => client.pending += 1,
-            Some(_) if client.last.is_none() => client.last = Some(operation_view(operation)),
+            Some(_) if client.last_completed.is_none() => {
+                client.last_completed = Some(operation_view(operation))
+            }
             Some(_) => {}
         }
     }
@@ -66,7 +68,7 @@ pub fn operation_view(operation: &Operation) -> OperationView {
         returned: operation.returned.as_ref().map(|(at, _)| *at),
         outcome: match operation.returned.as_ref().map(|(_, outcome)| outcome) {
             None => OutcomeView::Pending,
-            Some(Outcome::Answered(response)) => OutcomeView::Done(response_lines(response)),
+            Some(Outcome::Answered(response)) => OutcomeView::Succeeded(response_lines(response)),
             Some(Outcome::Failed(error)) => {
                 let message = format!("Error: {error}");
                 if error.is_definite_failure() || !operation.call.is_write() {

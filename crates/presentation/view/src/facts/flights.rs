@@ -1,7 +1,7 @@
 //! View models of network messages that are in flight or were recently lost.
 
 use crate::facts::kubernetes::is_keepalive_packet;
-use crate::model::frame::{FlightView, LossView};
+use crate::model::frame::{InFlightMessageView, LostMessageView};
 use crate::model::member_names::Names;
 use crate::model::packets::{event_endpoints, event_packet};
 use crate::text::wording::describe::loss_reason_keys;
@@ -24,10 +24,10 @@ pub(crate) fn labelled_flight(
     world: &World,
     names: &Names,
     label: MessageLabeller,
-) -> FlightView {
+) -> InFlightMessageView {
     let times = (flight.departs, flight.arrives);
     let label = label(world, (flight.from, flight.to), &flight.payload, names);
-    FlightView {
+    InFlightMessageView {
         held_since: flight.held.map(|hold| hold.since),
         ..flight_view(id, (flight.from, flight.to), times, label)
     }
@@ -51,20 +51,20 @@ pub(crate) fn recent_loss_views(
     session: &Session,
     names: &Names,
     label: MessageLabeller,
-) -> Vec<LossView> {
+) -> Vec<LostMessageView> {
     let since = session.now().0.saturating_sub(LOSS_VISIBLE_US);
     let recent = session.trace().iter().rev();
     let recent = recent.take_while(|event| event.time.0 >= since);
-    let mut losses: Vec<LossView> = recent
+    let mut losses: Vec<LostMessageView> = recent
         .filter_map(|event| loss_view(event, session.world(), names, label))
         .collect();
     losses.reverse();
     // Label only the latest loss on each link, since overlapping labels are unreadable.
     for i in 0..losses.len() {
-        let (from, to) = (losses[i].flight.from, losses[i].flight.to);
+        let (from, to) = (losses[i].message.from, losses[i].message.to);
         let mut later = losses[i + 1..].iter();
-        if later.any(|loss| (loss.flight.from, loss.flight.to) == (from, to)) {
-            losses[i].flight.label.clear();
+        if later.any(|loss| (loss.message.from, loss.message.to) == (from, to)) {
+            losses[i].message.label.clear();
         }
     }
     losses
@@ -75,15 +75,15 @@ fn loss_view(
     world: &World,
     names: &Names,
     label: MessageLabeller,
-) -> Option<LossView> {
+) -> Option<LostMessageView> {
     let TraceEventKind::Lost { sent, reason, .. } = &event.fact else {
         return None;
     };
     let (ends, (id, packet)) = (event_endpoints(&event.fact)?, event_packet(&event.fact)?);
     let (key, _) = loss_reason_keys(*reason);
     let label = label(world, ends, packet, names);
-    Some(LossView {
-        flight: flight_view(id, ends, (*sent, event.time), label),
+    Some(LostMessageView {
+        message: flight_view(id, ends, (*sent, event.time), label),
         at: event.time,
         reason: tr_with(key, &[("member", &names.address_name(ends.1))]),
     })
@@ -95,8 +95,8 @@ pub fn flight_view(
     (from, to): (Address, Address),
     (sent, arrives): (SimTime, SimTime),
     label: MessageLabel,
-) -> FlightView {
-    FlightView {
+) -> InFlightMessageView {
+    InFlightMessageView {
         id,
         from,
         to,

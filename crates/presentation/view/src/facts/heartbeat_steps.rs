@@ -47,9 +47,9 @@ impl HeartbeatSteps {
             .time
             .after(SHOWN_INTERVALS * interval_us)
             .min(step.end().time);
-        let has_reader_acted = session
+        let has_user_acted = session
             .last_action()
             .is_some_and(|it| it.step > step.start().step);
-        (session.now() <= until && !has_reader_acted).then_some(until)
+        (session.now() <= until && !has_user_acted).then_some(until)
     }
 }

@@ -1,6 +1,6 @@
 //! The seed and the write with which the playground prepares its cluster.
 
-use super::shown_key::USUAL_KEY;
+use super::shown_key::DEFAULT_KEY;
 use quorum_cluster::{Operation, OperationId};
 use quorum_kv::Request;
 use quorum_timeline::Session;
@@ -10,7 +10,7 @@ use quorum_timeline::Session;
 pub(crate) const SEED: u64 = 11;
 
 pub(crate) fn setup_write() -> Request {
-    Request::put(USUAL_KEY, "joe")
+    Request::put(DEFAULT_KEY, "joe")
 }
 
 /// Returns whether the playground sent a request before it opened. Recordings don't mark it, so this goes by its content.

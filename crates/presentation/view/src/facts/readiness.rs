@@ -21,7 +21,7 @@ pub(crate) fn will_commit_writes(world: &World, leader: &Node) -> bool {
         && !is_reconfiguring(world)
         && leader.transfer_target().is_none()
         && !unapplied.any(|entry| matches!(entry.payload, Payload::ConfChange(_)))
-        && peers.iter().all(|peer| serves_under(peer, leader))
+        && peers.iter().all(|peer| is_healthy_under_leader(peer, leader))
         // Peers keep their connections after a certificate expires, but a client can't open one.
         && !peers.iter().any(|peer| world.has_expired_certificates(peer.machine()))
         && !may_be_disrupted(world, leader, &ids)
@@ -47,7 +47,7 @@ fn is_reconfiguring(world: &World) -> bool {
 }
 
 /// Returns whether a member has no fault, accepts writes, and recognizes `leader`.
-fn serves_under(member: &Member, leader: &Node) -> bool {
+fn is_healthy_under_leader(member: &Member, leader: &Node) -> bool {
     let (settings, conf) = (member.settings(), leader.conf());
     member.server().is_some_and(|server| {
         (server.node().term(), server.node().leader()) == (leader.term(), Some(leader.id()))

@@ -24,10 +24,10 @@ pub struct ReadResult {
 /// Returns the result of a [`single_key_read`], or `None` unless it has succeeded.
 pub(crate) fn read_result(session: &Session, read: &Operation) -> Option<ReadResult> {
     let range = single_key_read(read)?;
-    let (_, Outcome::Answered(answer)) = read.returned.as_ref()? else {
+    let (_, Outcome::Answered(call_response)) = read.returned.as_ref()? else {
         return None;
     };
-    let CallResponseBody::Store(response) = &answer.body else {
+    let CallResponseBody::Store(response) = &call_response.body else {
         return None;
     };
     let ResponseBody::Range(found) = &response.body else {

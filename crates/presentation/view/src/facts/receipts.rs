@@ -13,7 +13,7 @@ const MAX_EVENTS: usize = 2_000;
 pub(crate) struct Receipt<'a> {
     pub flight: FlightId,
     pub at: Position,
-    pub sent: &'a Envelope,
+    pub envelope: &'a Envelope,
     /// The receiver's events in the step of the delivery, newest first.
     pub events: Vec<&'a Event>,
 }
@@ -32,11 +32,11 @@ pub(crate) fn recent_receipts(session: &Session, window_us: u64) -> Vec<Receipt<
             TraceEventKind::Learned { event, .. } => events.push(event),
             TraceEventKind::Delivered { flight, packet, .. } => {
                 let events = std::mem::take(&mut events);
-                if let Packet::Raft(sent) = &**packet {
+                if let Packet::Raft(envelope) = &**packet {
                     receipts.push(Receipt {
                         flight: *flight,
                         at: event_timeline_position(event),
-                        sent,
+                        envelope,
                         events,
                     });
                 }
@@ -48,13 +48,13 @@ pub(crate) fn recent_receipts(session: &Session, window_us: u64) -> Vec<Receipt<
 }
 
 impl Receipt<'_> {
-    pub fn has(&self, test: fn(&Event) -> bool) -> bool {
+    pub fn has_event(&self, test: fn(&Event) -> bool) -> bool {
         self.events.iter().any(|it| test(it))
     }
 
     /// Returns whether the receiver rejected AppendEntries for its log, and not for its term.
     pub fn is_rejected(&self) -> bool {
-        self.has(|it| matches!(it, Event::AppendRefused { .. }))
+        self.has_event(|it| matches!(it, Event::AppendRefused { .. }))
     }
 
     /// Returns the first and the last index that the receiver deleted.

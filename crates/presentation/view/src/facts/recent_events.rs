@@ -16,7 +16,7 @@ pub(crate) fn recent_events(session: &Session, names: &Names) -> Vec<RecentEvent
     let trace = session.trace();
     let events = trace.iter().rev().zip((0..trace.len() as u64).rev());
     let mut recent: Vec<RecentEvent> = Vec::new();
-    for (event, number) in events.filter(|(event, _)| !is_routine(&event.fact)) {
+    for (event, trace_index) in events.filter(|(event, _)| !is_routine(&event.fact)) {
         let Some(described) = names.describe_in_session(session, event) else {
             continue;
         };
@@ -24,7 +24,7 @@ pub(crate) fn recent_events(session: &Session, names: &Names) -> Vec<RecentEvent
             recent.retain(|later| later.description != described.spans);
         }
         recent.push(RecentEvent {
-            number,
+            trace_index,
             time: event.time,
             major: described.major,
             description: described.spans,

@@ -7,7 +7,7 @@ use quorum_sim::SimTime;
 use quorum_timeline::Session;
 
 /// The key that the playground and most lessons write.
-pub(crate) const USUAL_KEY: &str = "name";
+pub(crate) const DEFAULT_KEY: &str = "name";
 /// The number of recent operations that are searched for a write.
 const MAX_SCAN_OPS: usize = 200;
 
@@ -83,8 +83,8 @@ impl ShownKey {
 }
 
 /// Returns whether a put can be named by its value alone. A value such as `age=10` would look like a put of another key.
-pub(crate) fn is_clear_without_key(key: &str, value: &str) -> bool {
-    key == USUAL_KEY && !value.trim().is_empty() && !value.contains('=')
+pub(crate) fn can_omit_key(key: &str, value: &str) -> bool {
+    key == DEFAULT_KEY && !value.trim().is_empty() && !value.contains('=')
 }
 
 /// Returns the key that an operation writes, or reads if `counts_reads`.

@@ -20,7 +20,7 @@ pub struct Rejection {
     /// One sentence for each voter that is not connected.
     pub disconnected: Vec<Vec<TextSpan>>,
     /// One sentence for each group of voters whose connections are equally recent.
-    recent: Vec<Vec<TextSpan>>,
+    recently_connected: Vec<Vec<TextSpan>>,
 }
 
 impl Rejection {
@@ -114,14 +114,14 @@ impl Rejection {
             check,
             requirement,
             disconnected,
-            recent: recent.collect(),
+            recently_connected: recent.collect(),
         })
     }
 
     /// Returns the requirement, followed by the reasons why it is not met.
     pub fn sentences(&self) -> Vec<Vec<TextSpan>> {
         let requirement = std::slice::from_ref(&self.requirement);
-        [requirement, &self.disconnected, &self.recent].concat()
+        [requirement, &self.disconnected, &self.recently_connected].concat()
     }
 
     /// Returns the time until the check passes if no connection changes, or `None` if it never will.

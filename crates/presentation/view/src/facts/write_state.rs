@@ -20,11 +20,11 @@ pub enum WriteState {
     Reconnecting,
     Replicating,
     /// The members that have the write cannot reach a quorum.
-    NoMajority,
+    NoQuorum,
     /// The write is in no log yet, and the client's member doesn't know of a leader.
     NoLeader,
     /// The client has given up, but the write is still in a log or in flight.
-    Unknown,
+    Indeterminate,
     Committed,
     /// The write was committed after the client had given up.
     CommittedLate,
@@ -181,7 +181,7 @@ pub(crate) fn write_state(session: &Session, write: &Operation) -> WriteState {
     };
     let Some((entry, outcome)) = EntryId::of_write(session, write.id) else {
         return match state_before_append(world, write) {
-            Some(_) if gave_up_at.is_some() => WriteState::Unknown,
+            Some(_) if gave_up_at.is_some() => WriteState::Indeterminate,
             state => state.unwrap_or(WriteState::RequestLost(DropCause::Other)),
         };
     };
@@ -201,7 +201,7 @@ pub(crate) fn write_state(session: &Session, write: &Operation) -> WriteState {
         EntryOutcome::Open if !is_in_memory && !entry.may_exist_outside_memory(world) => {
             WriteState::Discarded
         }
-        _ if gave_up_at.is_some() => WriteState::Unknown,
+        _ if gave_up_at.is_some() => WriteState::Indeterminate,
         _ => uncommitted_state(world, entry),
     }
 }
@@ -212,7 +212,7 @@ fn uncommitted_state(world: &World, entry: EntryId) -> WriteState {
         return WriteState::Replicating;
     }
     let holders: Vec<NodeId> = entry.holders(world).map(Member::id).collect();
-    let may_get_it = |node: &Node| {
+    let may_receive = |node: &Node| {
         let id = node.id();
         let in_flight = entry.links_in_flight(world).filter(|(_, to)| *to == id);
         let mut senders = in_flight.map(|(from, _)| from).chain(leader.map(Node::id));
@@ -225,10 +225,10 @@ fn uncommitted_state(world: &World, entry: EntryId) -> WriteState {
     let may_lead = |node: &Node| {
         could_lead(world, node) || is_quorum(&world.conf_state(), &reachable_members(world, node))
     };
-    let may_spread = active_nodes(world).any(|node| may_get_it(node) && may_lead(node));
+    let may_spread = active_nodes(world).any(|node| may_receive(node) && may_lead(node));
     let has_active_holder = active_nodes(world).any(|node| entry.is_in(node));
     if has_active_holder && !may_spread && !is_quorum(&world.conf_state(), &holders) {
-        WriteState::NoMajority
+        WriteState::NoQuorum
     } else {
         WriteState::Uncommitted
     }

@@ -37,7 +37,7 @@ pub(crate) fn build_matrix(
     LogMatrix {
         first,
         last,
-        certain: Index(0),
+        certain_index: Index(0),
         rows,
     }
 }

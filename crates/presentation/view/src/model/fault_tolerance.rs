@@ -16,8 +16,8 @@ pub(crate) fn best_connected_voters(world: &World, voters: &[NodeId]) -> Vec<Nod
     let all = reachable_voter_masks(world, voters).into_iter();
     let best = all.max_by_key(|set| set.count_ones()).unwrap_or(0);
     let voters = voters.iter().enumerate();
-    let placed = voters.filter(|(i, _)| best & voter_bit(*i) != 0);
-    placed.map(|(_, id)| *id).collect()
+    let best_voters = voters.filter(|(i, _)| best & voter_bit(*i) != 0);
+    best_voters.map(|(_, id)| *id).collect()
 }
 
 /// Returns how many `voters` can fail, in the worst case, without losing quorum. `None` if quorum is already lost.
@@ -35,13 +35,13 @@ fn voter_bit(i: usize) -> VoterMask {
 /// Returns one set per voter, containing that voter and the voters that it can exchange messages with directly. The set
 /// of a crashed or paused voter is empty.
 fn reachable_voter_masks(world: &World, voters: &[NodeId]) -> Vec<VoterMask> {
-    let awake = |id: NodeId| world.member(id).is_some_and(is_running_unpaused);
+    let is_active = |id: NodeId| world.member(id).is_some_and(is_running_unpaused);
     let set = |centre: &NodeId| {
         let others = voters.iter().enumerate();
-        let around = others.filter(|(_, id)| {
-            awake(*centre) && awake(**id) && world.peers_can_communicate(*centre, **id)
+        let reachable = others.filter(|(_, id)| {
+            is_active(*centre) && is_active(**id) && world.peers_can_communicate(*centre, **id)
         });
-        around.map(|(i, _)| voter_bit(i)).sum()
+        reachable.map(|(i, _)| voter_bit(i)).sum()
     };
     voters.iter().map(set).collect()
 }
@@ -51,9 +51,9 @@ fn tolerated_failures(sets: &[VoterMask], quorum: usize) -> Option<usize> {
     if sizes().max()? < quorum {
         return None;
     }
-    let most = sizes().filter(|size| *size > 0).count() - quorum;
-    let fewer = (0..most).find(|lost| can_break_quorum(sets, quorum, lost + 1, 0, 0));
-    Some(fewer.unwrap_or(most))
+    let upper_bound = sizes().filter(|size| *size > 0).count() - quorum;
+    let fewer = (0..upper_bound).find(|lost| can_break_quorum(sets, quorum, lost + 1, 0, 0));
+    Some(fewer.unwrap_or(upper_bound))
 }
 
 /// Returns whether `more` further failures can break quorum, given that the voters in `failed` are already down.
@@ -61,7 +61,7 @@ fn tolerated_failures(sets: &[VoterMask], quorum: usize) -> Option<usize> {
 fn can_break_quorum(
     sets: &[VoterMask],
     quorum: usize,
-    more: usize,
+    further_failures: usize,
     failed: VoterMask,
     kept: VoterMask,
 ) -> bool {
@@ -75,18 +75,21 @@ fn can_break_quorum(
     let Some(spare) = (set.count_ones() as usize).checked_sub(quorum) else {
         return true;
     };
-    if more == 0 {
+    if further_failures == 0 {
         return false;
     }
     // To break the largest set, either its centre (the would-be leader) must fail, or enough of its peers.
-    if kept & centre == 0 && can_break_quorum(sets, quorum, more - 1, failed | centre, kept) {
+    if kept & centre == 0
+        && can_break_quorum(sets, quorum, further_failures - 1, failed | centre, kept)
+    {
         return true;
     }
     let mut kept = kept | centre;
-    more > spare
+    further_failures > spare
         && (0..sets.len()).map(voter_bit).any(|voter| {
             let may_fail = set & voter & !kept != 0;
-            let ends = may_fail && can_break_quorum(sets, quorum, more - 1, failed | voter, kept);
+            let ends = may_fail
+                && can_break_quorum(sets, quorum, further_failures - 1, failed | voter, kept);
             kept |= voter;
             ends
         })
@@ -110,7 +113,7 @@ mod tests {
         let links = Links::List(vec![(a, b)]);
         session.act(Action::CutLinks { links }).unwrap();
         assert_eq!(fault_tolerance(session.world(), &voters), Some(0));
-        assert_eq!(crate::frame(&session).vitals.fault_tolerance(), Some(0));
+        assert_eq!(crate::frame(&session).health.fault_tolerance(), Some(0));
     }
 
     #[test]

@@ -15,28 +15,28 @@ pub struct Frame {
     /// The virtual time. The rest of the frame changes only when an event or a user action occurs.
     pub time: SimTime,
     /// The number of events since the start of the simulation run.
-    pub step: u64,
+    pub event_count: u64,
     /// The cluster health summary shown in the top bar.
-    pub vitals: Vitals,
+    pub health: ClusterHealth,
     pub names: Names,
     /// All members, ordered by id.
     pub members: Vec<MemberView>,
     /// The connected components of the network, largest first. The members of a group reach each other in both
-    /// directions, directly or through other members. [`Frame::links`] lists the individual cuts.
-    pub groups: Vec<Vec<NodeId>>,
-    /// The members on each side of a network partition: the same sets as [`Frame::groups`], but ordered by the letters
+    /// directions, directly or through other members. [`Frame::faulty_links`] lists the individual cuts.
+    pub partition_groups: Vec<Vec<NodeId>>,
+    /// The members on each side of a network partition: the same sets as [`Frame::partition_groups`], but ordered by the letters
     /// (X, Y, Z) that label them in the UI. A side keeps its letter when members move between sides.
-    pub sides: Vec<Vec<NodeId>>,
+    pub partition_sides: Vec<Vec<NodeId>>,
     /// The links that have a fault, ordered by sender and receiver. Each direction is a separate link.
-    pub links: Vec<LinkView>,
+    pub faulty_links: Vec<LinkView>,
     /// The ids and names of members that were added to the cluster but never started.
-    pub unstarted: Vec<(NodeId, String)>,
+    pub unstarted_members: Vec<(NodeId, String)>,
     /// The active faults that have a time limit, followed by the scheduled actions, each in the order of creation.
     pub faults: Vec<TimedFaultView>,
     /// The messages in flight.
-    pub messages: Vec<FlightView>,
+    pub messages_in_flight: Vec<InFlightMessageView>,
     /// The recently lost messages.
-    pub losses: Vec<LossView>,
+    pub lost_messages: Vec<LostMessageView>,
     /// The clients that have sent at least one message.
     pub clients: Vec<ClientView>,
     /// The status line, which describes the latest event or what the cluster is waiting for.
@@ -46,13 +46,13 @@ pub struct Frame {
     /// The Raft logs of all members.
     pub log: LogMatrix,
     /// Descriptions of the latest trace events, oldest first.
-    pub recent: Vec<RecentEvent>,
+    pub recent_events: Vec<RecentEvent>,
 }
 
 /// A summary of the cluster's health. If several clusters coexist, it covers the one with the most running members.
 #[derive(Clone, PartialEq, Debug, Default)]
-pub struct Vitals {
-    pub writes: WriteAvailability,
+pub struct ClusterHealth {
+    pub write_availability: WriteAvailability,
     /// The highest term of any running member.
     pub term: Term,
     /// The leader with the highest term, if any.
@@ -68,7 +68,7 @@ pub struct Vitals {
     /// The names of the Raft rules that are disabled in this simulation run, other than by its preset.
     pub disabled_rules: Vec<&'static str>,
     /// Whether a safety violation was detected, other than [writes that a recovery has discarded](crate::recovery).
-    pub violated: bool,
+    pub has_violation: bool,
 }
 
 /// The cluster's ability to commit writes.
@@ -82,7 +82,7 @@ pub enum WriteAvailability {
     Unavailable(u64),
 }
 
-impl Vitals {
+impl ClusterHealth {
     /// Returns how many more members can fail, in the worst case, without losing quorum; `None` if it is already lost.
     pub fn fault_tolerance(&self) -> Option<usize> {
         self.reachable.checked_sub(self.quorum)
@@ -118,7 +118,7 @@ pub struct MemberView {
     /// The vote of each voter, ordered by id. Empty unless the member is campaigning or has just won an election.
     pub ballots: Vec<(NodeId, BallotView)>,
     /// The status label below the member's name, such as "leader", "stale leader" or "crashed".
-    pub note: &'static str,
+    pub status_label: &'static str,
     /// Whether the member is a learner, which replicates the log but doesn't vote.
     pub learner: bool,
     pub machine: MachineView,
@@ -140,12 +140,12 @@ impl MemberView {
 #[derive(Clone, PartialEq, Eq, Debug, Default)]
 pub struct MachineView {
     /// A short description of each fault, such as "paused". Empty if the machine is healthy.
-    pub remarks: Vec<String>,
+    pub fault_labels: Vec<String>,
     pub paused: bool,
     /// The time that the process takes to handle each message or event, in microseconds.
     pub delay_us: u64,
     /// The number of messages and other inputs that are queued for the process.
-    pub inbox: usize,
+    pub queued_inputs: usize,
     /// The clock drift relative to virtual time, in parts per million. Positive if the clock runs fast.
     pub clock_rate_ppm: i32,
     /// The clock skew relative to virtual time, in microseconds. Negative if the clock is behind.
@@ -154,11 +154,11 @@ pub struct MachineView {
     /// Whether disk writes are slower than at the start of the simulation run.
     pub disk_slow: bool,
     /// The number of log entries that are not yet durable. At least 1 while a disk write is in progress.
-    pub unsynced: usize,
+    pub unsynced_entries: usize,
     /// Whether the member's TLS certificates have expired, which prevents new connections.
-    pub expired: bool,
+    pub has_expired_certificates: bool,
     /// The etcd error message, if the member failed to start.
-    pub failure: Option<String>,
+    pub startup_error: Option<String>,
 }
 
 /// A one-way network link that has at least one fault.
@@ -169,7 +169,7 @@ pub struct LinkView {
     /// Whether the link is cut, so that it delivers no messages.
     pub cut: bool,
     /// Whether the two members can't connect because a TLS certificate has expired.
-    pub refused: bool,
+    pub is_tls_rejected: bool,
     /// Whether delivery is suspended, so that messages wait at the receiving end of the link until they are released.
     pub held: bool,
     /// The message loss rate, in parts per million.
@@ -221,9 +221,9 @@ pub struct TimerView {
     /// The time of the last reset, either by a message from the leader or by granting a vote.
     pub started: SimTime,
     /// The time at which the timer expires.
-    pub fires: SimTime,
+    pub expires_at: SimTime,
     /// The longest possible election timeout, in microseconds. It corresponds to the full circle for every member.
-    pub scale_us: u64,
+    pub max_timeout_us: u64,
 }
 
 /// The state of a candidate's vote request to one voter.
@@ -239,7 +239,7 @@ pub enum BallotView {
 
 /// A network message in flight. At time `t`, it has covered `(t − sent) / (arrives − sent)` of its link.
 #[derive(Clone, PartialEq, Debug)]
-pub struct FlightView {
+pub struct InFlightMessageView {
     pub id: FlightId,
     pub from: Address,
     pub to: Address,
@@ -264,15 +264,15 @@ pub enum MessageShape {
     /// A request, drawn as a solid card.
     Request,
     /// A successful response, drawn as a hollow pill.
-    Granted,
+    Success,
     /// A rejection or an error response, drawn as a hollow pill.
-    Refused,
+    Failure,
 }
 
 /// A message that was lost.
 #[derive(Clone, PartialEq, Debug)]
-pub struct LossView {
-    pub flight: FlightView,
+pub struct LostMessageView {
+    pub message: InFlightMessageView,
     /// The time at which the message was lost.
     pub at: SimTime,
     /// A short reason for the loss, such as "link cut" or "infra2 was down".
@@ -291,9 +291,9 @@ pub struct ClientView {
     /// The number of the client's operations that are waiting for a response.
     pub pending: usize,
     /// The client's most recent completed operation.
-    pub last: Option<OperationView>,
+    pub last_completed: Option<OperationView>,
     /// The rate of the client's workload in requests per second, or `None` if it has no workload.
-    pub load: Option<u64>,
+    pub requests_per_second: Option<u64>,
     /// Whether the client is running a command, such as `etcdctl watch`.
     pub busy: bool,
     /// Whether the client's process was paused by a signal (SIGSTOP).
@@ -316,7 +316,7 @@ pub enum OutcomeView {
     /// The client is still waiting for a response.
     Pending,
     /// The operation succeeded. Contains the lines that etcdctl would print, such as `OK`, or a key and its value.
-    Done(Vec<String>),
+    Succeeded(Vec<String>),
     /// The operation failed and definitely had no effect. Contains the error message.
     Failed(String),
     /// The write may or may not have taken effect, for example after a timeout. Contains the error message.
@@ -338,7 +338,7 @@ pub enum TextSpan {
 #[derive(Clone, PartialEq, Debug)]
 pub struct RecentEvent {
     /// The event's index in the trace.
-    pub number: u64,
+    pub trace_index: u64,
     pub time: SimTime,
     /// Whether the event is important. Minor events are dimmed.
     pub major: bool,
@@ -353,7 +353,7 @@ pub struct LogMatrix {
     /// The log index of the last column, usually the end of the longest log. Less than `first` if all logs are empty.
     pub last: Index,
     /// The index of the last entry that can no longer be lost, even if no member knows yet that it is committed.
-    pub certain: Index,
+    pub certain_index: Index,
     /// One row per member, ordered by id.
     pub rows: Vec<LogRow>,
 }

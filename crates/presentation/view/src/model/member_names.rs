@@ -76,13 +76,13 @@ fn abbreviate(names: &[&str], width: usize) -> Vec<String> {
     let words: Vec<Vec<&str>> = words.map(Iterator::collect).collect();
     let are_distinct =
         |names: &[&str]| names.iter().collect_by_insert::<BTreeSet<_>>().len() == names.len();
-    let shared = |word: &dyn Fn(&[&str], usize) -> usize, most: usize| {
+    let shared = |word: &dyn Fn(&[&str], usize) -> usize, max_count: usize| {
         let is_shared = |i: &usize| {
             let mut all = words.iter().map(|words| words[word(words, *i)]);
             let first = all.next();
             names.len() > 1 && all.all(|word| Some(word) == first)
         };
-        (0..most).take_while(is_shared).count()
+        (0..max_count).take_while(is_shared).count()
     };
     let limit = words.iter().map(Vec::len).min().unwrap_or(1) - 1;
     let suffix = shared(&|words, i| words.len() - 1 - i, limit);
@@ -100,8 +100,8 @@ fn abbreviate(names: &[&str], width: usize) -> Vec<String> {
     }
     // Truncate at the front, since the distinguishing number is usually at the end.
     for name in short.iter_mut().filter(|name| !fits_width(name, width)) {
-        let left_out = name.chars().count() + 1 - width;
-        *name = format!("…{}", name.chars().skip(left_out).collect::<String>());
+        let omitted = name.chars().count() + 1 - width;
+        *name = format!("…{}", name.chars().skip(omitted).collect::<String>());
     }
     short
 }

@@ -75,7 +75,7 @@ pub struct QuorumMeter {
     /// Each candidate's votes, if the term has several candidates. Otherwise empty.
     pub candidates: Vec<(NodeId, Tally)>,
     /// The position of the counted write among identical ones, if there are any.
-    pub(crate) attempt: Option<usize>,
+    pub(crate) attempt_number: Option<usize>,
     /// The last moment at which a finished count is shown.
     pub(crate) shown_until: Option<SimTime>,
     /// The moment at which the count reached a quorum.

@@ -2,7 +2,7 @@
 
 use super::request_views::{ClientCommand, RequestView};
 use super::writes::{Response, WriteState, WriteTone};
-use crate::facts::shown_key::USUAL_KEY;
+use crate::facts::shown_key::DEFAULT_KEY;
 use crate::model::members::connected_groups;
 use quorum_cluster::{ClientId, OperationId, World};
 use quorum_kv::Request;
@@ -52,7 +52,7 @@ pub struct ClientCard {
     /// The request that `response` belongs to. By then, `input` may hold the next value.
     pub latest: Option<RequestView>,
     /// The member at which a request is pending, if that is not `via`, as after a failover.
-    pub pending_at: Option<NodeId>,
+    pub pending_endpoint: Option<NodeId>,
 }
 
 impl ClientCard {
@@ -99,7 +99,7 @@ impl ClientSettings {
         };
         ClientSettings {
             endpoints: via.map(NodeId),
-            keys: [USUAL_KEY, USUAL_KEY].map(str::to_owned),
+            keys: [DEFAULT_KEY, DEFAULT_KEY].map(str::to_owned),
             failovers: Default::default(),
             typed_values: [None, None],
             last_setup_op: OperationId(1),
@@ -181,7 +181,7 @@ impl ClientSettings {
     }
 
     /// Builds a client's card. `requests` must be ordered newest first.
-    pub fn card_for_requests(&self, client: ClientId, requests: &[RequestView]) -> ClientCard {
+    pub fn card(&self, client: ClientId, requests: &[RequestView]) -> ClientCard {
         let sent = || requests.iter().filter(|it| it.header().client == client);
         let latest = sent()
             .next()
@@ -224,7 +224,7 @@ impl ClientSettings {
                 .or_else(next_number)
                 .or_else(suggestion)
                 .unwrap_or_default(),
-            pending_at: pending_at.filter(|it| *it != via),
+            pending_endpoint: pending_at.filter(|it| *it != via),
             response: latest.map(|it| (it.header().response, response_tone(it))),
             latest: latest.cloned(),
         }

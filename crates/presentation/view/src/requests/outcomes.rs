@@ -54,7 +54,7 @@ impl WriteTracker {
                 state,
                 response: Response::from_operation(operation),
                 persisted_count: copies.len(),
-                counts_disks: entry.is_some_and(|it| it.original_leader(world).is_none()),
+                is_counted_from_disks: entry.is_some_and(|it| it.original_leader(world).is_none()),
                 voter_count: voters.len(),
                 term: entry.map(|entry| entry.term),
             })

@@ -1,6 +1,6 @@
 //! The rows of the list of writes: each write's state in the cluster, and the client's response.
 
-use crate::facts::shown_key::is_clear_without_key;
+use crate::facts::shown_key::can_omit_key;
 pub use crate::facts::write_state::{DropCause, WriteState, WriteTone};
 use crate::text::wording::names::format_duration;
 use quorum_cluster::{CallResponseBody, ClientError, ClientId, Operation, OperationId, Outcome};
@@ -30,7 +30,7 @@ pub struct WriteView {
     /// leader's count of acknowledgements. Afterwards, it is read from the members' disks.
     pub persisted_count: usize,
     /// Whether `persisted_count` is read from the disks. Unlike acknowledgements, such copies don't commit the write.
-    pub counts_disks: bool,
+    pub is_counted_from_disks: bool,
     pub voter_count: usize,
     /// The term of the write's log entry. `None` if it has no entry, or if the entry was discarded.
     pub term: Option<Term>,
@@ -64,7 +64,7 @@ impl WriteView {
 
     /// Returns [`Self::command`], or only the value if the key goes without saying.
     pub fn short_command(&self) -> String {
-        if is_clear_without_key(&self.key, &self.value) {
+        if can_omit_key(&self.key, &self.value) {
             self.value.clone()
         } else {
             self.command()
@@ -76,13 +76,13 @@ impl WriteView {
         tr(match self.state {
             WriteState::Sending => key!("writes.sending"),
             WriteState::Reconnecting => key!("writes.member-down"),
-            WriteState::Replicating if self.counts_disks => key!("writes.earlier-term"),
+            WriteState::Replicating if self.is_counted_from_disks => key!("writes.earlier-term"),
             WriteState::Replicating => key!("writes.replicating"),
-            WriteState::NoMajority => key!("writes.no-majority"),
+            WriteState::NoQuorum => key!("writes.no-majority"),
             WriteState::NoLeader => key!("writes.no-leader"),
             WriteState::Uncommitted => key!("writes.uncommitted"),
-            WriteState::Unknown if timed_out => key!("writes.timed-out"),
-            WriteState::Unknown => key!("writes.unknown"),
+            WriteState::Indeterminate if timed_out => key!("writes.timed-out"),
+            WriteState::Indeterminate => key!("writes.unknown"),
             WriteState::Committed => key!("meter.committed"),
             WriteState::CommittedLate if timed_out => key!("writes.committed-late"),
             WriteState::CommittedLate => key!("writes.committed-despite-error"),
@@ -117,7 +117,9 @@ impl Response {
     pub(crate) fn from_operation(operation: &Operation) -> Response {
         match &operation.returned {
             None => Response::Waiting,
-            Some((_, Outcome::Answered(answer))) if is_v2_error(&answer.body) => Response::Error,
+            Some((_, Outcome::Answered(call_response))) if is_v2_error(&call_response.body) => {
+                Response::Error
+            }
             Some((at, Outcome::Answered(_))) => Response::Ok(at.since(operation.called)),
             Some((_, Outcome::Failed(error))) => match error {
                 ClientError::DeadlineExceeded | ClientError::RequestTimedOut => Response::TimedOut,

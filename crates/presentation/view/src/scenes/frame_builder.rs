@@ -26,61 +26,61 @@ pub const LOG_COLUMNS: u64 = 100;
 
 /// Builds the view model of the cluster at the playhead.
 pub fn frame(session: &Session) -> Frame {
-    build_frame_with_labeller(session, &default_label, &narrate(session))
+    build_frame(session, &default_label, &narrate(session))
 }
 
-pub(crate) fn build_frame_with_labeller(
+pub(crate) fn build_frame(
     session: &Session,
     label: MessageLabeller,
     narration: &Narration,
 ) -> Frame {
     let world = session.world();
-    let groups = connected_groups(world);
+    let partition_groups = connected_groups(world);
     let last_indexes = world.visible_members().map(last_index);
     let last = last_indexes.max().unwrap_or_default();
     let removed = world.removed_members();
-    let unstarted = world.unstarted_members();
+    let unstarted_members = world.unstarted_members();
     let names = Names::from_world(world);
     let first = Index(last.0.saturating_sub(LOG_COLUMNS - 1).max(1));
     Frame {
         time: world.now(),
-        step: world.steps(),
-        vitals: Vitals {
-            writes: write_availability(session),
-            violated: session.checker().is_violated()
+        event_count: world.steps(),
+        health: ClusterHealth {
+            write_availability: write_availability(session),
+            has_violation: session.checker().is_violated()
                 && session.checker().discarding_recovery().is_none(),
-            ..cluster_vitals(world)
+            ..cluster_health(world)
         },
         members: world
             .visible_members()
             .map(|member| {
                 let mut view = member_view(world, member);
                 if removed.contains(&member.id()) {
-                    view.note = tr!("label.removed");
+                    view.status_label = tr!("label.removed");
                 }
                 let node = member.server().map(Server::node);
                 view.ballots = node.map_or_else(Vec::new, |node| ballot_views(session, node));
                 view
             })
             .collect(),
-        sides: ordered_sides(session, &groups),
-        groups,
-        links: fault_views::faulty_links(world),
-        unstarted,
+        partition_sides: ordered_sides(session, &partition_groups),
+        partition_groups,
+        faulty_links: fault_views::faulty_links(world),
+        unstarted_members,
         faults: fault_views::timed_fault_views(world, &names),
-        messages: world
+        messages_in_flight: world
             .messages_in_flight()
             .map(|flight| labelled_flight(flight, world, &names, label))
             .collect(),
-        losses: recent_loss_views(session, &names, label),
+        lost_messages: recent_loss_views(session, &names, label),
         clients: client_views(session),
         status_line: narration.without_emphasis(),
         replication: Default::default(),
         log: LogMatrix {
-            certain: session.summary().certain_index_at(session.position()),
+            certain_index: session.summary().certain_index_at(session.position()),
             ..build_matrix(world, (first, last), &names)
         },
-        recent: recent_events(session, &names),
+        recent_events: recent_events(session, &names),
         names,
     }
 }
@@ -93,7 +93,7 @@ fn write_availability(session: &Session) -> WriteAvailability {
     }
 }
 
-fn cluster_vitals(world: &World) -> Vitals {
+fn cluster_health(world: &World) -> ClusterHealth {
     let cluster = world.main_cluster();
     let running = || {
         let members = cluster.into_iter().flat_map(|id| world.members_of(id));
@@ -101,8 +101,8 @@ fn cluster_vitals(world: &World) -> Vitals {
     };
     let leader = main_cluster_leader(world);
     let furthest = running().max_by_key(|server| server.node().applied_index());
-    let informed = leader.and_then(Member::server).or(furthest);
-    let voters = informed.map_or_else(
+    let most_current_server = leader.and_then(Member::server).or(furthest);
+    let voters = most_current_server.map_or_else(
         || voters(world),
         |server| server.node().conf().voters.clone(),
     );
@@ -114,8 +114,8 @@ fn cluster_vitals(world: &World) -> Vitals {
     };
     let terms = running().map(|server| server.node().term());
     let revisions = running().map(|server| server.store().revision().0);
-    Vitals {
-        writes: WriteAvailability::default(),
+    ClusterHealth {
+        write_availability: WriteAvailability::default(),
         term: terms.max().unwrap_or_default(),
         leader: leader.map(Member::id),
         quorum,
@@ -123,7 +123,7 @@ fn cluster_vitals(world: &World) -> Vitals {
         reachable,
         revision: revisions.max().unwrap_or(1),
         disabled_rules: crate::forms::settings::modified_rule_names(world),
-        violated: false,
+        has_violation: false,
     }
 }
 
@@ -139,15 +139,15 @@ fn member_view(world: &World, member: &Member) -> MemberView {
         commit: member.commit_index(),
         synced: persisted_index(member),
         revision: 1,
-        note: tr!("state.crashed"),
+        status_label: tr!("state.crashed"),
         learner: is_learner(world, member),
         machine: fault_views::machine_fault_view(world, member),
         ..MemberView::default()
     };
     if member.failure().is_some() {
-        view.note = tr!("state.refuses-to-start");
+        view.status_label = tr!("state.refuses-to-start");
     } else if member.is_shut_down() {
-        view.note = tr!("state.shut-down");
+        view.status_label = tr!("state.shut-down");
     }
     let last = last_index(member);
     if last > Index(0) {
@@ -183,7 +183,7 @@ fn fill_from_server(world: &World, member: &Member, server: &Server, view: &mut 
     view.applied = node.applied_index();
     view.revision = server.store().revision().0;
     view.keys = first_keys(server.store());
-    (view.role, view.note) = match node.role() {
+    (view.role, view.status_label) = match node.role() {
         Role::Follower if view.learner => (RoleView::Follower, tr!("role.learner")),
         Role::Follower => (RoleView::Follower, tr!("role.follower")),
         Role::PreCandidate => (RoleView::PreCandidate, tr!("role.asks-pre-votes")),
@@ -192,7 +192,7 @@ fn fill_from_server(world: &World, member: &Member, server: &Server, view: &mut 
         Role::Leader => (RoleView::Leader, tr!("role.leader")),
     };
     if member.settings().paused {
-        view.note = tr!("state.paused");
+        view.status_label = tr!("state.paused");
     } else if view.role != RoleView::Leader {
         view.timer = election_timer_view(world, member, server);
     }
@@ -207,9 +207,9 @@ pub(crate) fn election_timer_view(
     let started = server.tick_count().saturating_sub(timer.elapsed);
     Some(TimerView {
         started: member.time_of_tick(started)?,
-        fires: member.time_of_tick(started + timer.timeout)?,
+        expires_at: member.time_of_tick(started + timer.timeout)?,
         // A script can choose a timeout above the configured range.
-        scale_us: world.options().raft.election_timeout_max.max(timer.timeout)
+        max_timeout_us: world.options().raft.election_timeout_max.max(timer.timeout)
             * quorum_cluster::TICK_US,
     })
 }

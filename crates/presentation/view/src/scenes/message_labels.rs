@@ -3,7 +3,7 @@
 
 use crate::diagrams::replication::Cache;
 use crate::diagrams::stage::LookAhead;
-use crate::diagrams::stage::look_ahead::look_ahead_with;
+use crate::diagrams::stage::look_ahead::look_ahead;
 use crate::explanations::narrator::Narration;
 use crate::facts::entries::{PutEntry, written_value};
 use crate::facts::flights::default_label;
@@ -11,7 +11,7 @@ use crate::model::frame::Frame;
 use crate::model::member_names::Names;
 use crate::model::packets::{is_heartbeat, is_heartbeat_or_redundant};
 use crate::model::replication::ReplicationView;
-use crate::scenes::frame_builder::build_frame_with_labeller;
+use crate::scenes::frame_builder::build_frame;
 use crate::text::wording::labels::MessageLabel;
 use crate::text::wording::text_width::truncate_value;
 use quorum_cluster::{Address, Packet, World};
@@ -60,15 +60,17 @@ impl<'a> ValueLabeller<'a> {
         narration: &Narration,
         cache: &mut Cache,
     ) -> Frame {
-        let mut frame = build_frame_with_labeller(session, &self.labeller(), narration);
+        let mut frame = build_frame(session, &self.labeller(), narration);
         frame.replication = ReplicationView::new(session, self.etcd_key, cache);
-        if frame.vitals.revision <= MAX_COUNTED_REVISION {
+        if frame.health.revision <= MAX_COUNTED_REVISION {
             frame.replication.count_other_keys(session, cache);
         }
-        frame.losses.retain(|loss| !loss.flight.label.is_empty());
+        frame
+            .lost_messages
+            .retain(|loss| !loss.message.label.is_empty());
         // A held message always needs a label, because the user must decide what to do with it.
         let in_flight = session.world().messages_in_flight();
-        for (view, (_, flight)) in frame.messages.iter_mut().zip(in_flight) {
+        for (view, (_, flight)) in frame.messages_in_flight.iter_mut().zip(in_flight) {
             if view.held_since.is_some() && view.label.is_empty() {
                 view.label = frame.names.packet_label(&flight.payload).label;
             }
@@ -79,7 +81,7 @@ impl<'a> ValueLabeller<'a> {
     /// Predicts the events of the next `us` microseconds, or up to the step limit, and labels each message
     /// with the value that it writes.
     pub fn labelled_look_ahead(self, session: &Session, us: u64) -> LookAhead {
-        look_ahead_with(session, us, &self.labeller())
+        look_ahead(session, us, &self.labeller())
     }
 
     fn labeller(self) -> impl Fn(&World, (Address, Address), &Packet, &Names) -> MessageLabel {
@@ -113,7 +115,7 @@ fn short_label(packet: &Packet, key: &str) -> Option<String> {
         Packet::Response { result: Ok(_), .. } => return Some(tr!("flight.ok").to_owned()),
         _ => return None,
     };
-    let sign = |verdict: &VoteVerdict| match verdict {
+    let symbol = |verdict: &VoteVerdict| match verdict {
         VoteVerdict::Granted => "✓",
         VoteVerdict::Refused(_) => "✕",
     };
@@ -127,8 +129,8 @@ fn short_label(packet: &Packet, key: &str) -> Option<String> {
         Message::AppendRejected { .. } => "✕".to_owned(),
         Message::VoteRequest { .. } => format!("{}?", tr!("flight.vote")),
         Message::PreVoteRequest { .. } => format!("{}?", tr!("flight.pre-vote")),
-        Message::VoteResponse { verdict } => format!("{} {}", tr!("flight.vote"), sign(verdict)),
-        Message::PreVoteResponse { verdict } => sign(verdict).to_owned(),
+        Message::VoteResponse { verdict } => format!("{} {}", tr!("flight.vote"), symbol(verdict)),
+        Message::PreVoteResponse { verdict } => symbol(verdict).to_owned(),
         _ => return None,
     })
 }

@@ -116,11 +116,11 @@ impl dyn Scene + '_ {
     /// Describes the playhead position for screen readers, such as `4.120 s of 20.000 s, last: infra2 crashed`. Also
     /// mentions any current outage and the oldest pending request.
     pub fn describe_playhead(&self) -> String {
-        let (outline, now) = (self.summary(), self.position().time);
+        let (summary, now) = (self.summary(), self.position().time);
         let text = with_timeline_formatter(self, &|texts| {
-            timeline::describe_playhead(outline, texts, now)
+            timeline::describe_playhead(summary, texts, now)
         });
-        let oldest = timeline::oldest_pending_request(outline, now);
+        let oldest = timeline::oldest_pending_request(summary, now);
         match oldest.and_then(|id| self.describe_request(id, now)) {
             Some(request) => format!("{text} · {request}"),
             None => text,
@@ -160,7 +160,7 @@ impl Scene for Session {
     }
 
     fn full_window(&self) -> Window {
-        Window::whole(self.latest_end_time())
+        Window::full(self.latest_end_time())
     }
 
     fn seek(&mut self, to: SimTime) {

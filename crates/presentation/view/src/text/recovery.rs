@@ -11,17 +11,17 @@ pub struct DiscardedWrites {
     /// A short label, such as `restore discarded writes`.
     pub label: &'static str,
     /// The explanation, without a final full stop.
-    pub sentence: &'static str,
+    pub description: &'static str,
 }
 
 /// Describes the discarded writes, if they account for all violations that `checker` has found.
 pub fn discarded_writes(checker: &Checker) -> Option<DiscardedWrites> {
-    let (label, sentence) = match checker.discarding_recovery()? {
+    let (label, description) = match checker.discarding_recovery()? {
         RecoveryMethod::Restored => (
             tr!("vital.restore-discarded"),
             tr!("said.restore-discarded"),
         ),
         RecoveryMethod::Forced => (tr!("vital.force-discarded"), tr!("said.force-discarded")),
     };
-    Some(DiscardedWrites { label, sentence })
+    Some(DiscardedWrites { label, description })
 }

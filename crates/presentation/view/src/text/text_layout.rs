@@ -86,7 +86,7 @@ impl StyledText {
     }
 
     /// Like [`StyledText::wrap`], but each line reads in the direction of the whole text.
-    pub fn paragraph(&self, width_em: f64) -> Vec<StyledText> {
+    pub fn wrap_with_direction(&self, width_em: f64) -> Vec<StyledText> {
         self.with_direction(self.wrap(width_em))
     }
 

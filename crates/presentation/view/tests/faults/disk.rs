@@ -95,8 +95,8 @@ fn corrupt_record_prevents_restart() {
         assert_eq!(failure, "discovery failed: walpb: crc mismatch");
         let shown = &view::frame(&session).members[f.0 as usize - 1];
         assert_eq!(shown.role, view::RoleView::Crashed);
-        assert_eq!(shown.note, "refuses to start");
-        assert_eq!(shown.machine.failure.as_deref(), Some(failure));
+        assert_eq!(shown.status_label, "refuses to start");
+        assert_eq!(shown.machine.startup_error.as_deref(), Some(failure));
         restart(&mut session, f);
         assert!(member(&session, f).server().is_none(), "must fail again");
     }
@@ -198,8 +198,8 @@ fn stalled_disks_block_commit_until_resumed() {
         ActionError::DiskStalled(f)
     );
     let shown = &view::frame(&session).members[f.0 as usize - 1].machine;
-    assert!(shown.disk_stalled && shown.unsynced > 0);
-    assert_eq!(shown.remarks, ["disk stalled"]);
+    assert!(shown.disk_stalled && shown.unsynced_entries > 0);
+    assert_eq!(shown.fault_labels, ["disk stalled"]);
     act(&mut session, Action::ResumeDisk { member: f });
     session.advance(200 * MS);
     assert!(answered(&session, write));
@@ -251,7 +251,7 @@ fn slow_disk_batches_pending_entries() {
     }
     session.advance(20 * MS);
     let shown = &view::frame(&session).members[f.0 as usize - 1].machine;
-    assert_eq!(shown.unsynced, 4);
+    assert_eq!(shown.unsynced_entries, 4);
     session.advance(SECOND);
     let events = events_since(&session, since).into_iter();
     let (mut wrote, mut acked) = (Vec::new(), Vec::new());

@@ -139,10 +139,10 @@ fn cut_drops_in_flight_messages_in_one_direction() {
     );
     assert!(delivered_and_lost(&session, since, link(f, l), LossReason::Cut).1 == 0);
     let frame = view::frame(&session);
-    assert_eq!(frame.links.len(), 1);
-    assert!(frame.links[0].cut && frame.links[0].label == "cut");
+    assert_eq!(frame.faulty_links.len(), 1);
+    assert!(frame.faulty_links[0].cut && frame.faulty_links[0].label == "cut");
     assert_eq!(
-        frame.groups.len(),
+        frame.partition_groups.len(),
         1,
         "still connected via the third member"
     );
@@ -162,12 +162,12 @@ fn member_without_inbound_links_is_its_own_group() {
     let id = followers(&session)[1];
     let links = || Links::To(id);
     act(&mut session, Action::CutLinks { links: links() });
-    let groups = view::frame(&session).groups;
+    let groups = view::frame(&session).partition_groups;
     assert_eq!((groups.len(), &groups[1][..]), (2, &[id][..]));
-    assert_eq!(view::frame(&session).links.len(), 4);
+    assert_eq!(view::frame(&session).faulty_links.len(), 4);
     session.advance(SECOND);
     act(&mut session, Action::MendLinks { links: links() });
-    assert_eq!(view::frame(&session).groups.len(), 1);
+    assert_eq!(view::frame(&session).partition_groups.len(), 1);
 }
 
 #[test]
@@ -204,7 +204,7 @@ fn held_link_delivers_in_order_on_release() {
         .map(|(id, _)| id)
         .collect();
     assert!(held.len() >= 2, "only {} held", held.len());
-    let shown = view::frame(&session).messages;
+    let shown = view::frame(&session).messages_in_flight;
     let stopped = shown.iter().filter(|flight| flight.held_since.is_some());
     assert_eq!(stopped.count(), held.len());
     assert_eq!(
@@ -328,9 +328,9 @@ fn reset_network_restores_all_links() {
     ] {
         act(&mut session, action);
     }
-    assert_eq!(view::frame(&session).links.len(), 6);
+    assert_eq!(view::frame(&session).faulty_links.len(), 6);
     act(&mut session, Action::ResetNetwork);
-    assert_eq!(view::frame(&session).links, []);
+    assert_eq!(view::frame(&session).faulty_links, []);
     assert_eq!(view::frame(&session).faults, []);
 }
 

@@ -42,10 +42,10 @@ fn paused_process_is_idle_but_its_disk_syncs() {
     assert_eq!(role(&session, f), Some(Role::Follower), "no timer may fire");
     let frame = view::frame(&session);
     let shown = &frame.members[f.0 as usize - 1];
-    assert!(shown.machine.paused && shown.machine.inbox > 10);
-    assert_eq!((shown.note, &shown.timer), ("paused", &None));
+    assert!(shown.machine.paused && shown.machine.queued_inputs > 10);
+    assert_eq!((shown.status_label, &shown.timer), ("paused", &None));
     assert_eq!(
-        frame.vitals.fault_tolerance(),
+        frame.health.fault_tolerance(),
         Some(1),
         "a paused member counts as down"
     );

@@ -105,7 +105,7 @@ fn faults_of_one_kind_overlap_and_each_ends_at_its_own_time() {
     let mut session = cluster(3, 33);
     let id = NodeId(2);
     let cut = |links: Links, ms: u64| Action::CutLinks { links }.during(ms * MS);
-    let cuts = |session: &Session| view::frame(session).links.len();
+    let cuts = |session: &Session| view::frame(session).faulty_links.len();
     act(&mut session, cut(Links::From(id), 300));
     act(&mut session, cut(Links::Of(id), 100));
     assert_eq!(cuts(&session), 4);

@@ -18,7 +18,7 @@ fn a_committed_entry_is_traced_back_to_the_majority_that_stored_it() {
     assert_eq!(question_text(&why), question);
     assert_eq!(why.tone, OutcomeTone::Good);
     linked_step(&session, &why, "client A sends put name joe");
-    assert_eq!(why.chain[0].topic, Some(Topic::Operation(operation)));
+    assert_eq!(why.reasons[0].topic, Some(Topic::Operation(operation)));
     let text = format!("infra{leader}, the leader of term {term}, appends entry");
     linked_step(&session, &why, &text);
     let commit = linked_step(&session, &why, "of 5 voters form a quorum");
@@ -28,7 +28,7 @@ fn a_committed_entry_is_traced_back_to_the_majority_that_stored_it() {
         .count();
     assert!(acks >= 3, "{:#?}", reason_texts(&why));
     let steps: Vec<u64> = why
-        .chain
+        .reasons
         .iter()
         .map(|reason| reason.at.unwrap().step)
         .collect();
@@ -135,7 +135,7 @@ fn a_majority_of_copies_of_an_older_term_does_not_commit() {
     let text = format!("But the entry is from term {term}");
     linked_step(&session, &why, &text);
     assert_rule(&why, Rule::CommitOwnTerm);
-    assert_eq!(why.tone, OutcomeTone::Open);
+    assert_eq!(why.tone, OutcomeTone::Pending);
 }
 
 #[test]

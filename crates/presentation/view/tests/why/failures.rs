@@ -74,7 +74,7 @@ fn message_is_explained_in_flight_and_after_drop() {
     });
     let flight = is_append(&sent).unwrap();
     let flying = explain(&session, Topic::Message(flight));
-    assert_eq!(flying.tone, OutcomeTone::Open);
+    assert_eq!(flying.tone, OutcomeTone::Pending);
     assert_eq!(linked_step(&session, &flying, " a message: "), sent.step);
     assert_says(&session, &flying, "It arrives in");
     act(&mut session, Action::DropMessage { flight });
@@ -94,6 +94,6 @@ fn explanation_ignores_events_after_playhead() {
     session.seek_position(then);
     let why = explain(&session, Topic::Operation(operation));
     assert_eq!(question_text(&why), "Why is put name joe pending?");
-    let mut positions = why.chain.iter().filter_map(|reason| reason.at);
+    let mut positions = why.reasons.iter().filter_map(|reason| reason.at);
     assert!(positions.all(|at| at <= then));
 }

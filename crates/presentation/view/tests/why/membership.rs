@@ -49,7 +49,7 @@ fn add_member(session: &mut Session, leader: NodeId, learner: bool) {
 
 /// Returns the quorum size, the number of voters and the fault tolerance.
 fn quorum_stats(session: &Session) -> (usize, usize, Option<usize>) {
-    let vitals = frame(session).vitals;
+    let vitals = frame(session).health;
     (vitals.quorum, vitals.voters, vitals.fault_tolerance())
 }
 
@@ -143,12 +143,12 @@ fn member_removed_while_down_is_hidden() {
         let members: Vec<NodeId> = frame.members.iter().map(|member| member.id).collect();
         let rows: Vec<NodeId> = frame.log.rows.iter().map(|row| row.member).collect();
         assert_eq!(members, rows);
-        assert_eq!(frame.groups, std::slice::from_ref(&members));
+        assert_eq!(frame.partition_groups, std::slice::from_ref(&members));
         members
     };
     assert_eq!(shown(&session), others(&session, &[gone]));
     let lane = |session: &Session| {
-        let view = timeline(session, Window::whole(session.end().time), 1_000);
+        let view = timeline(session, Window::full(session.end().time), 1_000);
         let lane = view.lanes.into_iter().find(|lane| lane.member == gone);
         lane.unwrap().bars.last().unwrap().to
     };
@@ -160,7 +160,7 @@ fn member_removed_while_down_is_hidden() {
     act(&mut session, Action::Restart { member: gone });
     let frame = frame(&session);
     let back = frame.members.iter().find(|member| member.id == gone);
-    assert_eq!(back.unwrap().note, "removed");
+    assert_eq!(back.unwrap().status_label, "removed");
     session.advance(10 * SECOND);
     assert_eq!(shown(&session).len(), 4);
 }

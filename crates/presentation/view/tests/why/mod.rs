@@ -45,16 +45,16 @@ pub fn question_text(why: &Explanation) -> String {
 }
 
 fn reason_text(reason: &Reason) -> String {
-    Names::default().plain_text(&reason.sentence)
+    Names::default().plain_text(&reason.text)
 }
 
 pub fn reason_texts(why: &Explanation) -> Vec<String> {
-    why.chain.iter().map(reason_text).collect()
+    why.reasons.iter().map(reason_text).collect()
 }
 
 /// Returns the first reason that contains `text`.
 pub fn find_reason<'a>(why: &'a Explanation, text: &str) -> Option<&'a Reason> {
-    why.chain.iter().find(|r| reason_text(r).contains(text))
+    why.reasons.iter().find(|r| reason_text(r).contains(text))
 }
 
 /// Asserts that a reason contains `text` and that its position, if any, is that of a trace event.
@@ -86,7 +86,7 @@ pub fn assert_rule(why: &Explanation, rule: Rule) {
 
 /// Returns the simulation steps that an explanation's reasons link to.
 pub fn linked_steps(why: &Explanation) -> Vec<u64> {
-    let positions = why.chain.iter().filter_map(|reason| reason.at);
+    let positions = why.reasons.iter().filter_map(|reason| reason.at);
     positions.map(|at| at.step).collect()
 }
 

@@ -148,7 +148,7 @@ fn timed_out_write_in_leader_log_is_reported_as_not_committed() {
     linked_step(&session, &failed, "The write becomes entry 2");
     let text = "The write is not committed";
     assert_says(&session, &failed, text);
-    assert_eq!(failed.tone, OutcomeTone::Open);
+    assert_eq!(failed.tone, OutcomeTone::Pending);
 }
 
 #[test]

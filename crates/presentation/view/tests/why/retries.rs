@@ -46,7 +46,7 @@ fn refused_attempt_links_to_the_retry_that_succeeded() {
         step
     );
     assert_eq!(
-        why.chain.last().unwrap().topic,
+        why.reasons.last().unwrap().topic,
         Some(Topic::Operation(last))
     );
 }

@@ -39,14 +39,14 @@ fn linked_step_is_in_the_past_and_involves_a_member_that_the_sentence_names() {
             let explanations = suggest_questions(&session)
                 .into_iter()
                 .map(|question| explain(&session, question.topic));
-            for reason in explanations.flat_map(|why| why.chain) {
+            for reason in explanations.flat_map(|why| why.reasons) {
                 let Some(at) = reason.at else { continue };
-                let text = Names::default().plain_text(&reason.sentence);
+                let text = Names::default().plain_text(&reason.text);
                 assert!(at.step <= step, "{text}");
                 let events = session.trace().between(at.time, at.time.after(1));
                 let events: Vec<&TraceEvent> = events.filter(|e| e.step == at.step).collect();
                 let events = format!("{events:?}");
-                let named: Vec<String> = { reason.sentence.iter() }
+                let named: Vec<String> = { reason.text.iter() }
                     .filter_map(|span| match span {
                         TextSpan::Member(id, _) => Some(format!("{id:?}")),
                         _ => None,
@@ -81,11 +81,11 @@ fn cause_of_a_refused_vote_precedes_the_refusal() {
             session.seek_step((refused.step + 200).min(session.end().step));
             let why = explain(&session, refusal_topic(candidate, member, refused));
             // The chain ends with the refusal, or with a later repetition of it.
-            let last = why.chain.last().unwrap().at.unwrap().step;
+            let last = why.reasons.last().unwrap().at.unwrap().step;
             let causes = why
-                .chain
+                .reasons
                 .iter()
-                .filter(|r| !Names::default().plain_text(&r.sentence).contains("is cut"));
+                .filter(|r| !Names::default().plain_text(&r.text).contains("is cut"));
             let mut causes = causes.filter_map(|r| r.at).skip(1);
             let is_down = session
                 .world()

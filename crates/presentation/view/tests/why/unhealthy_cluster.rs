@@ -170,7 +170,7 @@ fn reasons_and_waits_match_the_engine_in_random_runs() {
         }
         rejected += 1;
         let texts = reasons(&session, id);
-        let checked_at = explain(&session, Topic::Operation(id)).chain[1]
+        let checked_at = explain(&session, Topic::Operation(id)).reasons[1]
             .at
             .unwrap()
             .time;

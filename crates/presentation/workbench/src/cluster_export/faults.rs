@@ -266,9 +266,9 @@ unblock() { in_network_of \"$2\" iptables --delete INPUT --source \"$1\" --jump 
             Action::Partition { groups } => {
                 let group = |id: NodeId| groups.iter().position(|group| group.contains(&id));
                 self.change_links(&all, LinkChange::Cut(false), None);
-                let mut apart = all;
-                apart.retain(|(from, to)| group(*from) != group(*to));
-                self.change_links(&apart, LinkChange::Cut(true), fault);
+                let mut partitioned = all;
+                partitioned.retain(|(from, to)| group(*from) != group(*to));
+                self.change_links(&partitioned, LinkChange::Cut(true), fault);
             }
             Action::Heal => self.change_links(&all, LinkChange::Cut(false), None),
             Action::ResetNetwork => self.links.clear(),

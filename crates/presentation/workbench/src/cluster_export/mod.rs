@@ -105,9 +105,9 @@ pub fn export_cluster(session: &Session, target: ExportTarget) -> ClusterExport 
         _ => false,
     });
     let at = |step: u64| {
-        let mut then = session.clone();
-        then.seek_step(step);
-        then
+        let mut past_session = session.clone();
+        past_session.seek_step(step);
+        past_session
     };
     // Export the flags of each member's first start. `commands.sh` replays later launches.
     let beginning = at(setup_end_sim_step(&actions));
@@ -117,7 +117,7 @@ pub fn export_cluster(session: &Session, target: ExportTarget) -> ClusterExport 
             let id = member.id();
             let mut server = if is_added_later(world, id) {
                 let mut starts = start_sim_steps(&actions, member).map(at);
-                let first = starts.find(|then| then.world().member(id).is_some());
+                let first = starts.find(|past_session| past_session.world().member(id).is_some());
                 member_spec(first.as_ref().map_or(world, Session::world), id)
             } else {
                 member_spec(beginning.world(), id)
@@ -197,8 +197,8 @@ impl MemberSpec {
     }
 }
 
-fn flag_value<'a>(flags: &'a [(&'static str, String)], wanted: &str) -> Option<&'a str> {
-    let flag = flags.iter().find(|(flag, _)| *flag == wanted);
+fn flag_value<'a>(flags: &'a [(&'static str, String)], flag_name: &str) -> Option<&'a str> {
+    let flag = flags.iter().find(|(flag, _)| *flag == flag_name);
     flag.map(|(_, value)| &value[..])
 }
 
@@ -232,13 +232,13 @@ fn format_flag(flag: &str, value: &str) -> String {
 /// `--heartbeat-interval` and `--election-timeout` are omitted, so the member uses the cluster-wide settings.
 /// `--force-new-cluster` is omitted too, so a restart doesn't create yet another cluster.
 pub fn console_start_command(world: &World, member: NodeId) -> String {
-    let left_out = [
+    let omitted = [
         "--heartbeat-interval",
         "--election-timeout",
         "--force-new-cluster",
     ];
     let mut flags = member_flags(world, member);
-    flags.retain(|(flag, _)| !left_out.contains(flag));
+    flags.retain(|(flag, _)| !omitted.contains(flag));
     let data_dir = world.member(member).map(|member| member.data_dir());
     flags.push(("--data-dir", data_dir.unwrap_or_default()));
     files::command_line(&flags)
@@ -247,8 +247,8 @@ pub fn console_start_command(world: &World, member: NodeId) -> String {
 fn member_spec(world: &World, id: NodeId) -> MemberSpec {
     let mut args = member_flags(world, id);
     let raft = &world.options().raft;
-    let number = |wanted: &str, default: u64| {
-        let parsed = flag_value(&args, wanted).and_then(|value| value.parse().ok());
+    let number = |flag_name: &str, default: u64| {
+        let parsed = flag_value(&args, flag_name).and_then(|value| value.parse().ok());
         parsed.unwrap_or(default)
     };
     let election = number("--election-timeout", raft.election_timeout);
@@ -272,14 +272,14 @@ fn member_spec(world: &World, id: NodeId) -> MemberSpec {
         args.push((version_flags.catchup_entries, tail));
     }
     // The simulation's certificate files do not exist, so each real member generates a self-signed certificate.
-    let secured = |flags: &[(&'static str, String)], urls: &str| {
+    let uses_https = |flags: &[(&'static str, String)], urls: &str| {
         flag_value(flags, urls).is_some_and(|url| url.starts_with("https:"))
     };
     for (urls, auto_tls) in [
         ("--listen-client-urls", "--auto-tls"),
         ("--listen-peer-urls", "--peer-auto-tls"),
     ] {
-        if secured(&args, urls) {
+        if uses_https(&args, urls) {
             args.push((auto_tls, "true".to_owned()));
         }
     }
@@ -288,7 +288,7 @@ fn member_spec(world: &World, id: NodeId) -> MemberSpec {
         id,
         machine: world.member(id).map_or(id, Member::machine),
         is_added_later: is_added_later(world, id),
-        uses_tls: secured(&args, "--listen-client-urls"),
+        uses_tls: uses_https(&args, "--listen-client-urls"),
         flags: args,
     }
 }

@@ -346,7 +346,7 @@ mod tests {
                 let mut session =
                     partitioned_cluster_with_version(&split.sides, EtcdVersion::default()).unwrap();
                 let leader = session.world().leader().unwrap().id();
-                let vitals = quorum_view::frame(&session).vitals;
+                let vitals = quorum_view::frame(&session).health;
                 assert_eq!(vitals.leader, Some(leader));
                 if let Some(Action::Partition { groups }) =
                     session.last_action().map(|recorded| recorded.action)
@@ -358,7 +358,7 @@ mod tests {
                 assert!(session.is_live());
                 session.advance(3_000_000);
                 let frame = quorum_view::frame(&session);
-                let leads = frame.vitals.leader.is_some();
+                let leads = frame.health.leader.is_some();
                 assert_eq!(leads, split.spare.is_some(), "{:?}", split.sides);
             }
         }

@@ -97,7 +97,7 @@ mod tests {
                     )
                     .unwrap();
                     session.advance(3_000_000);
-                    let has_leader = quorum_view::frame(&session).vitals.leader.is_some();
+                    let has_leader = quorum_view::frame(&session).health.leader.is_some();
                     // If neither side has a quorum, the old leader has stepped down.
                     let has_quorum = zone.goes_on || zone.members >= majority(members);
                     assert_eq!(has_leader, has_quorum, "{members} in {count}: {zone:?}");

@@ -14,7 +14,7 @@ use quorum_sim::SimTime;
 use quorum_timeline::{Saved, Session};
 use quorum_view::Names;
 use quorum_view::rules;
-use quorum_view::wording::Wording;
+use quorum_view::wording::ToLocalizedString;
 pub use quorum_view::wording::labels::{client_name, format_call};
 use quorum_words::{Key, key, tr, tr_with};
 
@@ -85,7 +85,7 @@ pub struct Search {
 #[derive(Clone, PartialEq, Debug, Default)]
 pub struct SearchProgress {
     /// The number of simulation runs tried.
-    pub tried: u64,
+    pub runs_tried: u64,
     /// The total number of simulation steps in the runs tried.
     pub steps: u64,
     pub found: Option<CounterexampleView>,
@@ -97,7 +97,7 @@ pub struct CounterexampleView {
     /// A description of the failure.
     pub failure: String,
     /// A text that says how many members and actions the failing run has, and whether it is still being shrunk.
-    pub size: String,
+    pub size_text: String,
     /// The time and description of each action in the run.
     pub actions: Vec<(SimTime, String)>,
     /// Whether shrinking has finished, because no shorter run fails in the same way.
@@ -190,7 +190,11 @@ impl Search {
 
     pub fn progress(&self) -> SearchProgress {
         SearchProgress {
-            tried: self.shard_reports.iter().map(|report| report.tried).sum(),
+            runs_tried: self
+                .shard_reports
+                .iter()
+                .map(|report| report.runs_tried)
+                .sum(),
             steps: self.shard_reports.iter().map(|report| report.steps).sum(),
             found: self.counterexample_view(),
         }
@@ -225,7 +229,7 @@ impl Search {
         let steps = steps.map(|timed| (timed.time, Names::default().action_text(&timed.action)));
         Some(CounterexampleView {
             failure: self.describe_failure(outcome.failure.as_ref()?),
-            size: tr_with(size_key, &size),
+            size_text: tr_with(size_key, &size),
             actions: steps.collect(),
             is_shortest,
         })
@@ -233,9 +237,9 @@ impl Search {
 
     fn describe_failure(&self, failure: &Failure) -> String {
         let key = match failure {
-            Failure::Violated(violation) => {
-                let demand = rules::property_description(violation.property);
-                return format!("{}. {demand}", violation.localize());
+            Failure::SafetyViolation(violation) => {
+                let description = rules::property_description(violation.property);
+                return format!("{}. {description}", violation.localize());
             }
             Failure::PredicateMatched => {
                 if let Some(lost) = &self.lost_write {
@@ -250,12 +254,18 @@ impl Search {
                 return tr!("search.met", condition = condition);
             }
             // A panic ends the thread, so it is never reported.
-            Failure::Undecided | Failure::Panicked(_) => key!("search.undecided"),
-            Failure::Uncertain(_) => key!("search.uncertain"),
-            Failure::Stuck(LivenessFailure::NoLeader { .. }) => key!("search.no-leader"),
-            Failure::Stuck(LivenessFailure::Unanswered { .. }) => key!("search.unanswered"),
-            Failure::Stuck(LivenessFailure::LogsDiffer { .. }) => key!("search.logs-differ"),
-            Failure::Stuck(LivenessFailure::WatchesBehind { .. }) => key!("search.watches-behind"),
+            Failure::LinearizabilityInconclusive | Failure::Panicked(_) => key!("search.undecided"),
+            Failure::CertaintyViolation(_) => key!("search.uncertain"),
+            Failure::LivenessFailure(LivenessFailure::NoLeader { .. }) => key!("search.no-leader"),
+            Failure::LivenessFailure(LivenessFailure::RequestsTimedOut { .. }) => {
+                key!("search.unanswered")
+            }
+            Failure::LivenessFailure(LivenessFailure::LogsDiffer { .. }) => {
+                key!("search.logs-differ")
+            }
+            Failure::LivenessFailure(LivenessFailure::WatchesBehind { .. }) => {
+                key!("search.watches-behind")
+            }
         };
         tr(key).to_owned()
     }

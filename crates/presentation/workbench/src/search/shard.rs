@@ -95,7 +95,7 @@ pub struct ShardReport {
     /// The next seed to try.
     pub next_seed: u64,
     /// The number of simulation runs that the thread has tried.
-    pub tried: u64,
+    pub runs_tried: u64,
     /// The total number of simulation steps in the runs tried.
     pub steps: u64,
     pub found: Option<Counterexample>,
@@ -163,7 +163,7 @@ impl SearchShard {
         let seed = self.report.next_seed;
         let outcome = self.query.simulate_seed(seed);
         self.report.next_seed += self.seed_stride;
-        self.report.tried += 1;
+        self.report.runs_tried += 1;
         self.report.steps += outcome.steps;
         if let Some(failure) = outcome.failure.clone() {
             self.report.found = Some(Counterexample {
@@ -183,10 +183,17 @@ impl SearchShard {
     pub fn to_task_json(&self) -> String {
         let query = &self.query;
         let profile = Profile::ALL.iter().position(|each| *each == query.profile);
-        let without = query.disabled_rule.map(|rule| rule.info().name);
+        let disabled_rule = query.disabled_rule.map(|rule| rule.info().name);
         let condition = query.condition.as_ref().map(|condition| &condition.text);
         let (next, stride) = (self.report.next_seed, self.seed_stride);
-        let task = (query.members, profile, without, condition, next, stride);
+        let task = (
+            query.members,
+            profile,
+            disabled_rule,
+            condition,
+            next,
+            stride,
+        );
         serde_json::to_string(&task).unwrap_or_default()
     }
 
@@ -246,17 +253,17 @@ impl ShardReport {
     pub fn to_json(&self) -> String {
         let found = self.found.as_ref();
         let found = found.map(|run| (run.seed, encode_schedule(&run.schedule), run.is_shortest));
-        let report = (self.next_seed, self.tried, self.steps, found);
+        let report = (self.next_seed, self.runs_tried, self.steps, found);
         serde_json::to_string(&report).unwrap_or_default()
     }
 
     /// Parses the output of [`ShardReport::to_json`]. Returns `None` if it is invalid.
     pub fn from_json(text: &str) -> Option<ShardReport> {
         type ReportTuple = (u64, u64, u64, Option<(u64, String, bool)>);
-        let (next_seed, tried, steps, found): ReportTuple = serde_json::from_str(text).ok()?;
+        let (next_seed, runs_tried, steps, found): ReportTuple = serde_json::from_str(text).ok()?;
         Some(ShardReport {
             next_seed,
-            tried,
+            runs_tried,
             steps,
             found: found.and_then(|(seed, schedule, is_shortest)| {
                 Some(Counterexample {

@@ -123,7 +123,7 @@ fn with_all_rules_nothing_is_found_and_it_can_be_stopped() {
         search.apply_report(0, shard.advance().clone());
     }
     let progress = search.progress();
-    assert_eq!((progress.tried, progress.found), (30, None));
+    assert_eq!((progress.runs_tried, progress.found), (30, None));
     assert!(progress.steps > 30 * 2_000);
     search.stop();
     assert!(!search.has_more());
@@ -136,7 +136,7 @@ fn stopped_search_no_longer_reports_shrinking() {
         ..query(Profile::Everything, 4)
     };
     let mut search = search_until_found(query);
-    let size = |search: &Search| search.progress().found.unwrap().size;
+    let size = |search: &Search| search.progress().found.unwrap().size_text;
     assert!(size(&search).contains("Shrinking"));
     search.stop();
     let size = size(&search);
@@ -206,8 +206,8 @@ fn lost_write_is_named_and_explained_at_the_moment_of_its_loss() {
     assert_eq!(search.lost_write(), Some(lost.id));
     let answer = explain(&session, Topic::Operation(lost.id));
     let plain = |spans| Names::default().plain_text(spans);
-    let links = answer.chain.iter();
-    let chain: Vec<String> = links.map(|link| plain(&link.sentence)).collect();
+    let links = answer.reasons.iter();
+    let chain: Vec<String> = links.map(|link| plain(&link.text)).collect();
     assert_eq!(plain(&answer.question), format!("Why was {command} lost?"));
     let last = chain.last().unwrap();
     assert!(
@@ -215,7 +215,7 @@ fn lost_write_is_named_and_explained_at_the_moment_of_its_loss() {
         "{chain:#?}"
     );
     assert!(!chain.concat().contains("will not be lost"), "{chain:#?}");
-    let lost_at = answer.chain.last().unwrap().at.unwrap();
+    let lost_at = answer.reasons.last().unwrap().at.unwrap();
     assert_eq!(lost_at.step, session.steps());
     session.seek_step(session.steps() - 1);
     assert!(lost_write(session.moment()).is_none());

@@ -30,11 +30,11 @@ enum_table! {
         /// The 99th percentile of request latency.
         P99: key!("what-if.most");
         /// The maximum request latency.
-        Slowest: key!("what-if.slowest");
+        MaxLatency: key!("what-if.slowest");
         /// The number of messages sent between members.
         Messages: key!("what-if.messages");
         /// The number of safety properties that were violated.
-        Violated: key!("what-if.violated");
+        Violations: key!("what-if.violated");
         /// The time from the start of the run until the cluster could first commit writes.
         StartupTime: key!("what-if.start");
     }
@@ -49,7 +49,7 @@ impl Metric {
     pub(super) fn is_hidden_if_zero(self) -> bool {
         matches!(
             self,
-            Metric::Failed | Metric::IndeterminateWrites | Metric::Violated
+            Metric::Failed | Metric::IndeterminateWrites | Metric::Violations
         )
     }
 
@@ -59,7 +59,7 @@ impl Metric {
             Metric::Downtime
             | Metric::Median
             | Metric::P99
-            | Metric::Slowest
+            | Metric::MaxLatency
             | Metric::StartupTime => format_duration(value),
             _ => value.to_string(),
         }
@@ -78,9 +78,9 @@ pub struct MessageCounter {
 pub struct RunMetrics {
     values: [Option<u64>; Metric::ALL.len()],
     /// The number of indeterminate writes that did take effect: their log entries can no longer be lost.
-    pub executed: u64,
+    pub indeterminate_writes_committed: u64,
     /// The violated safety properties, as `(index in Property::ALL, simulation step, time in microseconds)`.
-    broken: Vec<(usize, u64, u64)>,
+    violations: Vec<(usize, u64, u64)>,
 }
 
 impl RunMetrics {
@@ -99,14 +99,14 @@ impl RunMetrics {
         let violations = violated_properties(session);
         let values = Metric::ALL.map(|metric| match metric {
             Metric::Downtime => start.map(|_| later().sum()),
-            Metric::IndeterminateWrites => Some(requests.unknown_writes),
+            Metric::IndeterminateWrites => Some(requests.indeterminate_writes),
             Metric::Failed => Some(requests.failed),
             Metric::Elections => Some(elections),
             Metric::Median => requests.latency_percentile(50),
             Metric::P99 => requests.latency_percentile(99),
-            Metric::Slowest => requests.latency_percentile(100),
+            Metric::MaxLatency => requests.latency_percentile(100),
             Metric::Messages => Some(counter.messages),
-            Metric::Violated => Some(violations.len() as u64),
+            Metric::Violations => Some(violations.len() as u64),
             Metric::StartupTime => start.map(|at| at.time.0),
         });
         let index = |property| Property::ALL.iter().position(|each| *each == property);
@@ -116,8 +116,8 @@ impl RunMetrics {
         });
         RunMetrics {
             values,
-            executed: requests.unknown_writes_committed,
-            broken: violations.collect(),
+            indeterminate_writes_committed: requests.indeterminate_writes_committed,
+            violations: violations.collect(),
         }
     }
 
@@ -127,7 +127,7 @@ impl RunMetrics {
 
     /// Returns the safety properties that the run violated, earliest first.
     pub fn violations(&self) -> impl Iterator<Item = ViolatedProperty> {
-        self.broken.iter().filter_map(|(index, step, time)| {
+        self.violations.iter().filter_map(|(index, step, time)| {
             let (step, time) = (*step, SimTime(*time));
             Some(ViolatedProperty {
                 property: *Property::ALL.get(*index)?,
@@ -141,8 +141,8 @@ impl RunMetrics {
 #[derive(Default)]
 struct RequestStats {
     failed: u64,
-    unknown_writes: u64,
-    unknown_writes_committed: u64,
+    indeterminate_writes: u64,
+    indeterminate_writes_committed: u64,
     /// The request latencies in ascending order, each including its retries.
     latencies_us: Vec<u64>,
 }
@@ -160,9 +160,9 @@ impl RequestStats {
                 RequestEnd::Waiting if !is_overdue(request, session) => continue,
                 RequestEnd::Failed => stats.failed += 1,
                 RequestEnd::Waiting | RequestEnd::Unknown if request.kind == RequestKind::Write => {
-                    stats.unknown_writes += 1;
+                    stats.indeterminate_writes += 1;
                     let outcome = summary.write_outcome(operation.id, session.end());
-                    stats.unknown_writes_committed +=
+                    stats.indeterminate_writes_committed +=
                         u64::from(matches!(outcome, Some(EntryOutcome::Certain(_))));
                 }
                 _ => {}

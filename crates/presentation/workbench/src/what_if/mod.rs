@@ -16,7 +16,7 @@ use quorum_view::Names;
 use quorum_view::inspector::checks::{self, ViolatedProperty};
 use quorum_view::rules;
 use quorum_view::settings::{Field, FieldInput, Section};
-use quorum_view::wording::Wording;
+use quorum_view::wording::ToLocalizedString;
 use quorum_view::wording::names;
 use quorum_words::{key, tr};
 use replay::{ActionSchedule, FinishedReplay, ScheduleReplay};
@@ -56,13 +56,13 @@ pub struct ComparisonReport {
     pub summary: String,
     pub rows: Vec<ComparisonRow>,
     /// A note on how many indeterminate writes took effect. Only present if there are any and one seed was compared.
-    pub executed: Option<String>,
+    pub indeterminate_writes_note: Option<String>,
     /// The number of seeds finished, and the total number to try.
-    pub runs: (usize, usize),
+    pub seed_progress: (usize, usize),
     /// A note that the results omit some seeds, because with those seeds the simulation rejected a replayed action.
     pub rejected: Option<String>,
     /// A note that the what-if run postponed the replayed user actions until it had elected its first leader.
-    pub delayed: Option<String>,
+    pub delay_note: Option<String>,
 }
 
 /// A safety property that was violated in the original run, the what-if run, or both.
@@ -80,7 +80,7 @@ pub struct ViolationReport {
 #[derive(Clone, PartialEq, Debug)]
 pub struct ViolationLink {
     /// The label before the link, such as "in this run:" or, if several seeds were compared, "with these settings".
-    pub name: &'static str,
+    pub label: &'static str,
     /// The link text: the time of the violation or, with several seeds, the number of runs that violate the property.
     pub text: String,
     pub moment: ViolationMoment,
@@ -127,13 +127,17 @@ impl WhatIf {
     /// # Errors
     /// Returns a message if the settings are unchanged or invalid. The number of members also can't be changed if the
     /// run launched a member with explicit etcd flags.
-    pub fn new(session: &Session, chosen: &WorldOptions, seed: u64) -> Result<WhatIf, String> {
+    pub fn new(
+        session: &Session,
+        variant_options: &WorldOptions,
+        seed: u64,
+    ) -> Result<WhatIf, String> {
         let (options, base_seed) = (session.options().clone(), session.seed());
         let mut others = options.clone();
-        others.members = chosen.members;
-        others.raft.rules = chosen.raft.rules;
+        others.members = variant_options.members;
+        others.raft.rules = variant_options.raft.rules;
         for field in Field::ALL {
-            field.copy_value(chosen, &mut others);
+            field.copy_value(variant_options, &mut others);
         }
         if (&options, base_seed) == (&others, seed) {
             return Err(tr!("what-if.same").to_owned());
@@ -304,8 +308,8 @@ impl WhatIf {
         let rows: Vec<ComparisonRow> = rows.flatten().collect();
         let violations = self.violation_reports();
         let done = self.metrics_by_seed.len();
-        let left_out = done - compared.len();
-        let late_us = self
+        let omitted = done - compared.len();
+        let delay_us = self
             .first_seed_variant_run
             .as_ref()
             .map_or(0, |run| run.leader_wait_us);
@@ -317,13 +321,13 @@ impl WhatIf {
                 summarize_differences(&rows, violations.is_empty())
             },
             violations,
-            executed: describe_unknown_writes(&compared),
-            runs: (done, self.seed_count),
-            rejected: (left_out > 0 && !rows.is_empty())
-                .then(|| tr!("what-if.left-out", n = left_out, all = done)),
+            indeterminate_writes_note: describe_indeterminate_writes(&compared),
+            seed_progress: (done, self.seed_count),
+            rejected: (omitted > 0 && !rows.is_empty())
+                .then(|| tr!("what-if.left-out", n = omitted, all = done)),
             rows,
-            delayed: (late_us > 0).then(|| match done {
-                0 | 1 => tr!("what-if.delayed", time = names::format_duration(late_us)),
+            delay_note: (delay_us > 0).then(|| match done {
+                0 | 1 => tr!("what-if.delayed", time = names::format_duration(delay_us)),
                 _ => tr!("what-if.waited").to_owned(),
             }),
         }
@@ -363,7 +367,7 @@ impl WhatIf {
                 })
             });
             let moment = moments.clone().next()?;
-            let (name, text) = if runs == 1 {
+            let (label, text) = if runs == 1 {
                 let name = [tr!("what-if.in-here"), tr!("what-if.in-there")][side];
                 (name, names::format_seconds(moment.violation.at.time))
             } else {
@@ -371,7 +375,11 @@ impl WhatIf {
                 let text = tr!("what-if.broken-runs", n = moments.count(), all = runs);
                 (name, text)
             };
-            Some(ViolationLink { name, text, moment })
+            Some(ViolationLink {
+                label,
+                text,
+                moment,
+            })
         };
         let violated = Property::ALL.into_iter().filter_map(|property| {
             let links = [0, 1].into_iter().filter_map(|side| link(property, side));
@@ -462,11 +470,13 @@ fn comparison_row(metric: Metric, measured: &[&[RunMetrics; 2]]) -> Option<Compa
 }
 
 /// Returns a note on how many indeterminate writes took effect, if there are any and exactly one seed was compared.
-fn describe_unknown_writes(compared: &[&[RunMetrics; 2]]) -> Option<String> {
+fn describe_indeterminate_writes(compared: &[&[RunMetrics; 2]]) -> Option<String> {
     let [both] = compared else {
         return None;
     };
-    let [baseline, variant] = both.each_ref().map(|run| run.executed);
+    let [baseline, variant] = both
+        .each_ref()
+        .map(|run| run.indeterminate_writes_committed);
     let is_unknown = |run: &RunMetrics| run.get(Metric::IndeterminateWrites) > Some(0);
     let text = || tr!("what-if.executed", here = baseline, there = variant);
     both.iter().any(is_unknown).then(text)
@@ -479,7 +489,7 @@ fn summarize_differences(rows: &[ComparisonRow], has_no_violations: bool) -> Str
         return String::new();
     }
     // Safety violations are reported separately, by name.
-    let is_reported = |row: &&ComparisonRow| row.differs && row.metric != Metric::Violated;
+    let is_reported = |row: &&ComparisonRow| row.differs && row.metric != Metric::Violations;
     let different = rows.iter().filter(is_reported).take(3);
     let texts = different.map(|row| describe_difference(row.metric.name(), &row.formatted));
     let texts: Vec<String> = texts.collect();

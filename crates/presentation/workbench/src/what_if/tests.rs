@@ -65,7 +65,7 @@ fn longer_election_timeout_increases_downtime() {
     let summary = &report.summary;
     assert!(summary.contains(" instead of "), "{summary}");
     assert_eq!(report.rejected, None);
-    assert_eq!(report.runs, (1, 1));
+    assert_eq!(report.seed_progress, (1, 1));
 }
 
 #[test]
@@ -81,7 +81,7 @@ fn leader_crash_waits_for_variant_to_elect_a_leader() {
             [baseline, variant].map(|metrics| metrics.get(Metric::Downtime).unwrap());
         assert!(variant > 4 * baseline, "{baseline} {variant}");
     }
-    assert!(what_if.report().delayed.is_some());
+    assert!(what_if.report().delay_note.is_some());
 }
 
 #[test]
@@ -234,7 +234,7 @@ fn violations_are_listed_in_order_and_link_to_their_moment() {
         let [link] = &violated.links[..] else {
             panic!("only the variant should violate it: {violated:?}");
         };
-        assert_eq!(link.name, "in the other run:");
+        assert_eq!(link.label, "in the other run:");
         assert_eq!(link.moment.position_in(&session), None);
         let variant = what_if.violation_session(link.moment).unwrap();
         assert_eq!(link.text, names::format_seconds(variant.now()));
@@ -252,7 +252,7 @@ fn violations_are_listed_in_order_and_link_to_their_moment() {
 fn actions_wait_for_a_leader_only_if_there_is_none() {
     // The script acts as soon as the first leader is elected, and the variant elects its leader at the same time.
     let report = compare_with(&figure_8_session(), disable_commit_own_term, 1).report();
-    assert_eq!(report.delayed, None);
+    assert_eq!(report.delay_note, None);
     assert!(!find_row(&report, Metric::StartupTime).unwrap().differs);
 }
 
@@ -266,7 +266,7 @@ fn violation_only_in_baseline_is_reported() {
         let [link] = &violated.links[..] else {
             panic!("only the baseline should violate it: {violated:?}");
         };
-        assert_eq!(link.name, "in this run:");
+        assert_eq!(link.label, "in this run:");
         let at = link.moment.position_in(&session).unwrap();
         assert_eq!(link.text, names::format_seconds(at.time));
     }
@@ -389,7 +389,7 @@ fn unanswered_requests_count_towards_latency() {
     session.advance(9_000_000);
     let metrics = RunMetrics::measure(&session, &metrics::MessageCounter::default());
     assert_eq!(metrics.get(Metric::IndeterminateWrites), Some(1));
-    let (slowest, p99) = (metrics.get(Metric::Slowest), metrics.get(Metric::P99));
+    let (slowest, p99) = (metrics.get(Metric::MaxLatency), metrics.get(Metric::P99));
     assert!(slowest > Some(1_000_000), "{metrics:?}");
     assert_eq!(p99, slowest, "one of two is over 1 %");
 }
@@ -435,7 +435,7 @@ fn only_writes_have_an_unknown_outcome() {
     let [failed, _] = first_seed_values(&what_if, Metric::Failed);
     assert!(failed > 10, "{failed}");
     // Failed reads still count towards latency.
-    let [longest, _] = first_seed_values(&what_if, Metric::Slowest);
+    let [longest, _] = first_seed_values(&what_if, Metric::MaxLatency);
     assert_eq!(longest, session.options().client_timeout_us);
 }
 
@@ -456,7 +456,10 @@ fn write_with_unknown_outcome_may_take_effect() {
     );
     let expected =
         "Of the writes with unknown outcome, 1 took effect in this run and 1 in the other.";
-    assert_eq!(what_if.report().executed.as_deref(), Some(expected));
+    assert_eq!(
+        what_if.report().indeterminate_writes_note.as_deref(),
+        Some(expected)
+    );
 }
 
 #[test]
@@ -475,7 +478,7 @@ fn watch_is_excluded_from_latency() {
     session.act(Action::Interrupt { run }).unwrap();
     session.advance(1_000_000);
     let what_if = compare_with(&session, |options| options.network.latency_us += 1, 1);
-    assert!(first_seed_values(&what_if, Metric::Slowest)[0] < 100_000);
+    assert!(first_seed_values(&what_if, Metric::MaxLatency)[0] < 100_000);
     assert_eq!(
         first_seed_values(&what_if, Metric::IndeterminateWrites),
         [0, 0]

@@ -17,9 +17,12 @@ pub(super) fn check_decision(
     decision: &DecisionQuestion,
     session: &mut Session,
 ) -> Vec<Lint> {
-    session.seek_position(played.from);
+    session.seek_position(played.start);
     let prior_events = session.trace().len();
-    let Some(member) = decision.member.resolve(session.world(), &played.names) else {
+    let Some(member) = decision
+        .member
+        .resolve(session.world(), &played.name_bindings)
+    else {
         return vec![Lint::at_step(step, "`as` matches no member")];
     };
     let mut lints = Vec::new();
@@ -54,7 +57,7 @@ fn divergence_error(
     let Some(first) = first else {
         return Some("has no effect before the script ends".to_owned());
     };
-    let (time, asked_at) = (first.time, played.from.time);
+    let (time, asked_at) = (first.time, played.start.time);
     let when = match first.member {
         _ if first.common_event_count < prior_events => {
             format!("before the question at {asked_at}")

@@ -73,7 +73,12 @@ fn step_differences(step: &Step, other: &Step) -> Vec<&'static str> {
         let goal_hints = task.goals.iter().map(|goal| goal.hints.clone());
         let until = task.frozen_until.as_ref().map(|until| until.tests.clone());
         let hints: (Vec<_>, Vec<_>) = (hints.collect(), goal_hints.collect());
-        Some((task.show.clone(), until, goals.collect::<Vec<_>>(), hints))
+        Some((
+            task.required_parts.clone(),
+            until,
+            goals.collect::<Vec<_>>(),
+            hints,
+        ))
     };
     let puzzle_key = |step: &Step| -> Option<(Vec<_>, Vec<_>)> {
         let puzzle = step.puzzle.clone()?;
@@ -85,7 +90,7 @@ fn step_differences(step: &Step, other: &Step) -> Vec<&'static str> {
     };
     let decision_key = |step: &Step| {
         let decision = step.decision.clone()?;
-        let has_moral = decision.moral.is_some();
+        let has_moral = decision.takeaway.is_some();
         Some((decision.member, decision.broken_rule_by_choice, has_moral))
     };
     let mut differences = Vec::new();

@@ -38,8 +38,8 @@ impl Guide {
     /// Returns the position in the run at which the step's text is shown and from which its script plays.
     pub(super) fn start_position(&self) -> Position {
         match (&self.decision, &self.rule_off_replay) {
-            (Some(decision), None) => decision.moment,
-            _ => self.played_step().from,
+            (Some(decision), None) => decision.position,
+            _ => self.played_step().start,
         }
     }
 
@@ -48,7 +48,7 @@ impl Guide {
     pub(super) fn locate_decision(&mut self, session: &mut Session) {
         self.decision = None;
         if self.phase == StepPhase::Asking && self.step().decision.is_some() {
-            self.seek_lesson_run(self.played_step().from, session);
+            self.seek_lesson_run(self.played_step().start, session);
             let parsed = self.step().decision.as_ref();
             self.decision =
                 parsed.and_then(|decision| decision.locate(self.played_step(), session));

@@ -26,7 +26,7 @@ impl Guide {
         let revealed = self.hint_indices.iter().filter_map(|&index| {
             Some(HighlightedText {
                 text: hints.get(index)?,
-                highlights: self.played_step().hints.get(index)?,
+                highlights: self.played_step().hint_highlights.get(index)?,
             })
         });
         revealed.collect()

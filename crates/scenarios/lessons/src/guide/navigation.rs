@@ -22,7 +22,7 @@ impl Guide {
     pub fn next_plays_script(&self) -> bool {
         let played = self.played_step();
         match self.phase {
-            Reading => played.from < played.stop,
+            Reading => played.start < played.stop,
             Stopped => played.stop < played.end,
             _ => false,
         }
@@ -32,7 +32,7 @@ impl Guide {
     /// finished, since the guide does not know which lesson follows.
     pub fn next(&mut self, session: &mut Session) {
         let played = self.played_step();
-        let (from, stop, plays) = (played.from, played.stop, self.next_plays_script());
+        let (from, stop, plays) = (played.start, played.stop, self.next_plays_script());
         match self.phase {
             Reading if plays => self.start_playback(Playing, from, session),
             Stopped if plays => self.start_playback(Continuing, stop, session),
@@ -118,7 +118,7 @@ impl Guide {
     /// [`PlayedStep::actions`](crate::PlayedStep::actions).
     pub fn play_solution(&mut self, session: &mut Session) {
         if self.phase == Solving {
-            self.start_playback(Demonstrating, self.played_step().from, session);
+            self.start_playback(Demonstrating, self.played_step().start, session);
             self.demo_goal_tracker = Some(GoalTracker::new(session));
         }
     }

@@ -50,18 +50,18 @@ pub enum ForwardLabel {
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum GuideEvent {
     /// Playback has paused after the step's first script block, to show the outcome of the quiz question.
-    Stopped,
+    PlaybackStopped,
     /// The simulation has paused itself while the student was reading, because the cluster was about to change and
     /// would no longer match the step's text.
     AutoPaused,
     /// The next step has opened, or the lesson has finished.
-    Opened,
+    StepOpened,
     /// Simulated time is no longer frozen, because the student has acted or advanced it.
     Unfrozen,
     /// A goal of the task has been reached, and more goals remain.
-    Reached,
+    GoalReached,
     /// The task is complete.
-    Done,
+    TaskCompleted,
 }
 
 /// The result of [`Guide::switch_translation`](super::Guide::switch_translation).

@@ -10,7 +10,7 @@ impl Guide {
     /// that the step's text does not describe.
     pub fn is_exploring(&self, session: &Session) -> bool {
         let (branch, now) = (session.current_branch(), session.position());
-        let from = self.played_step().from;
+        let from = self.played_step().start;
         // In these phases, acting is part of the lesson.
         let may_act = matches!(
             self.phase,
@@ -36,16 +36,18 @@ impl Guide {
         match self.phase {
             StepPhase::Reading | StepPhase::Asking => {
                 let PlayedStep {
-                    from,
+                    start,
                     stable_duration_us,
                     ..
                 } = *self.played_step();
                 // The answer plays from the step's start. A timer that had run on would look as if a heartbeat had reset it.
-                let is_still =
+                let pauses_immediately =
                     self.phase == StepPhase::Asking && has_disconnected_follower(session.world());
-                let until = from
-                    .time
-                    .after(if is_still { 0 } else { stable_duration_us });
+                let until = start.time.after(if pauses_immediately {
+                    0
+                } else {
+                    stable_duration_us
+                });
                 // Pause only once: a student who resumes wants to see more.
                 let pauses = !self.has_auto_paused && session.now() > until;
                 if pauses {
@@ -65,9 +67,9 @@ impl Guide {
                 }
                 self.finish_playback(session);
                 Some(match self.phase {
-                    StepPhase::Stopped => GuideEvent::Stopped,
-                    StepPhase::Done { .. } => GuideEvent::Done,
-                    _ => GuideEvent::Opened,
+                    StepPhase::Stopped => GuideEvent::PlaybackStopped,
+                    StepPhase::Done { .. } => GuideEvent::TaskCompleted,
+                    _ => GuideEvent::StepOpened,
                 })
             }
             StepPhase::Stopped | StepPhase::Finished => None,
@@ -79,7 +81,7 @@ impl Guide {
         let unfrozen = self.maybe_unfreeze(session);
         let hints = self.current_goal_hint_range();
         let goals = &self.lesson.steps[self.step].task.as_ref()?.goals;
-        let names = &self.played_lesson.steps[self.step].names;
+        let names = &self.played_lesson.steps[self.step].name_bindings;
         let tracker = &mut self.sandbox.as_mut()?.goal_tracker;
         let before = tracker.reached_count();
         let at = tracker.update(session, goals, names);
@@ -103,9 +105,9 @@ impl Guide {
             self.freeze_at_goal(at, session);
         }
         Some(if reached == all {
-            GuideEvent::Done
+            GuideEvent::TaskCompleted
         } else {
-            GuideEvent::Reached
+            GuideEvent::GoalReached
         })
     }
 
@@ -115,7 +117,7 @@ impl Guide {
         let (now, played) = (session.position(), self.played_step());
         // The stop position shows the outcome of a quiz question.
         let stop = self.question().map(|_| &played.stop);
-        let moments = played.moments.iter().chain(stop);
+        let moments = played.key_moments.iter().chain(stop);
         let next = moments.filter(|moment| self.sandbox.is_none() && **moment > now);
         Some(next.min()?.time.since(now.time))
     }
@@ -124,7 +126,7 @@ impl Guide {
     pub(super) fn update_demo_goals(&mut self, session: &Session) {
         let task = self.lesson.steps[self.step].task.as_ref();
         if let (Some(task), Some(demo)) = (task, &mut self.demo_goal_tracker) {
-            let names = &self.played_lesson.steps[self.step].names;
+            let names = &self.played_lesson.steps[self.step].name_bindings;
             demo.update(session, &task.goals, names);
         }
     }

@@ -12,11 +12,11 @@ const GOAL_LOOKAHEAD_US: u64 = 5_000_000;
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum HintOutcome {
     /// A new hint was added to [`Guide::revealed_hints`].
-    Hint,
+    Revealed,
     /// No hint is needed: the next goal will be reached once time advances.
     Wait,
     /// No more hints are available.
-    Nothing,
+    NoMoreHints,
 }
 
 impl Guide {
@@ -36,7 +36,7 @@ impl Guide {
     }
 
     /// Restarts the current task and resets its move count.
-    pub fn start_again(&mut self, session: &mut Session) {
+    pub fn restart_task(&mut self, session: &mut Session) {
         self.open_step(self.step, session);
         // Don't offer a way back to the abandoned attempt.
         self.previous_attempt_position = None;
@@ -47,7 +47,7 @@ impl Guide {
         if self.phase != StepPhase::Solving || self.is_exploring(session) {
             return None;
         }
-        let (goal, names) = (self.goals_reached(), &self.played_step().names);
+        let (goal, names) = (self.goals_reached(), &self.played_step().name_bindings);
         let mut misses = self.puzzle()?.near_misses.iter();
         let miss = misses
             .find(|miss| miss.goal_index == goal && miss.condition.holds(session.moment(), names));
@@ -63,11 +63,11 @@ impl Guide {
     pub fn request_hint(&mut self, session: &Session) -> HintOutcome {
         let next = self.next_needed_hint(session);
         match next.filter(|_| self.phase == StepPhase::Solving) {
-            None => HintOutcome::Nothing,
+            None => HintOutcome::NoMoreHints,
             Some(_) if self.waiting_reaches_goal(session) => HintOutcome::Wait,
             Some(hint) => {
                 self.hint_indices.push(hint);
-                HintOutcome::Hint
+                HintOutcome::Revealed
             }
         }
     }
@@ -81,7 +81,7 @@ impl Guide {
         let skip_if = self
             .puzzle()
             .and_then(|puzzle| puzzle.hint_skip_conditions.get(hint)?.as_ref());
-        let names = &self.played_step().names;
+        let names = &self.played_step().name_bindings;
         skip_if.is_some_and(|condition| condition.holds(session.moment(), names))
     }
 
@@ -95,7 +95,7 @@ impl Guide {
         ahead.fork();
         ahead.advance(GOAL_LOOKAHEAD_US);
         let mut tracker = sandbox.goal_tracker.clone();
-        tracker.update(&ahead, &task.goals, &self.played_step().names);
+        tracker.update(&ahead, &task.goals, &self.played_step().name_bindings);
         tracker.reached_count() > self.goals_reached()
     }
 }

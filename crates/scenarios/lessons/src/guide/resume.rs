@@ -62,14 +62,14 @@ impl Guide {
         run: Recording,
         session: &mut Session,
     ) {
-        let PlayedStep { from, end, .. } = *self.played_step();
+        let PlayedStep { start, end, .. } = *self.played_step();
         let Some(fork) = fork_from_first_branch(saved_branch, session) else {
             return;
         };
-        let is_in_step = (from..=end).contains(&fork);
+        let is_in_step = (start..=end).contains(&fork);
         let is_sandbox = match self.phase {
             // A branch that leaves the lesson's run later includes the task's solution.
-            StepPhase::Solving => fork == from,
+            StepPhase::Solving => fork == start,
             StepPhase::Finished => is_in_step,
             _ => false,
         };

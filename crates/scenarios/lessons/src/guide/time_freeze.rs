@@ -41,7 +41,7 @@ impl Guide {
             return false;
         };
         let has_acted = match self.unfreeze_condition() {
-            Some(until) => until.holds(session.moment(), &self.played_step().names),
+            Some(until) => until.holds(session.moment(), &self.played_step().name_bindings),
             None => {
                 branch_action_count(session.current_branch(), session)
                     > freeze.action_count_at_freeze

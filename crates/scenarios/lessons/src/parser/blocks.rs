@@ -75,7 +75,7 @@ impl Parser<'_> {
 
     /// Parses a `do` or `puzzle` block.
     pub(super) fn parse_task(&mut self, fence: &Fence) -> Option<(Task, Option<Puzzle>)> {
-        let (mut show, mut goals, mut hints) = (Vec::new(), Vec::new(), Vec::new());
+        let (mut required_parts, mut goals, mut hints) = (Vec::new(), Vec::new(), Vec::new());
         let mut puzzle = Puzzle::default();
         let mut frozen_until = None;
         // For each hint, the number of goals written above it.
@@ -87,7 +87,7 @@ impl Parser<'_> {
             let rest_bytes = bytes.end - rest.len()..bytes.end;
             match word {
                 "" => {}
-                "show" => show.extend(self.parse_list(rest_bytes, parse_ui_part)),
+                "show" => required_parts.extend(self.parse_list(rest_bytes, parse_ui_part)),
                 "goal" => goals.push(self.parse_goal_line(rest_bytes)),
                 "hint" if rest.trim().is_empty() => self.report(bytes, "this hint is empty", ""),
                 "hint" => {
@@ -152,7 +152,7 @@ impl Parser<'_> {
             goal.hints = goal_hint_indices(index, &above);
         }
         let task = Task {
-            show,
+            required_parts,
             goals,
             hints,
             frozen_until,

@@ -2,7 +2,7 @@
 //! answer breaks (`without RULE`) and the closing takeaway ([`Moral`]).
 
 use super::{FIELD_SEPARATOR, Parser};
-use crate::lesson::{DecisionQuestion, Moral, Question};
+use crate::lesson::{DecisionQuestion, Question, Takeaway};
 use crate::markdown::{Fence, Section};
 use crate::text::{Block, Text};
 use std::ops::Range;
@@ -63,10 +63,10 @@ impl Parser<'_> {
     ) -> Option<DecisionQuestion> {
         let (question, source) = (question?, self.source.text);
         let decider = self.deciding_member_range(section);
-        let mut without = Vec::new();
+        let mut broken_rules = Vec::new();
         for (choice, answer) in question.choices.iter().zip(answers) {
             let Some(name) = answer.broken_rule.clone() else {
-                without.push(None);
+                broken_rules.push(None);
                 if decider.is_some() && source[answer.feedback.clone()].starts_with("without ") {
                     let message = "after `without`, write one rule, then ` | ` and the feedback";
                     let help =
@@ -83,7 +83,7 @@ impl Parser<'_> {
                 let help = "use `without` only on answers that start with `- `";
                 self.report(name.clone(), "the correct answer cannot break a rule", help);
             }
-            without.push(
+            broken_rules.push(
                 self.parse_script_fragment(name.clone(), &source[name], |parser| parser.rule()),
             );
         }
@@ -98,19 +98,19 @@ impl Parser<'_> {
             let help = "add a `quorum` block below it";
             self.report(decider.clone(), message, help);
         }
-        let moral = self.parse_moral(section);
+        let takeaway = self.parse_takeaway(section);
         let member = self
             .parse_script_fragment(decider.clone(), &source[decider], |parser| parser.target())?;
         Some(DecisionQuestion {
             member,
-            broken_rule_by_choice: without,
-            moral,
+            broken_rule_by_choice: broken_rules,
+            takeaway,
         })
     }
 
     /// Parses the [`Moral`]: the paragraph below the step's last script block, which states a Raft rule and its
     /// purpose.
-    fn parse_moral(&mut self, section: &Section<'_>) -> Option<Moral> {
+    fn parse_takeaway(&mut self, section: &Section<'_>) -> Option<Takeaway> {
         let from = section.fences_tagged("quorum").next_back()?.byte_range.end;
         let at = section.first_text_range_after(from)?;
         let blocks = section.blocks(from..usize::MAX, &mut |_, at| {
@@ -122,7 +122,7 @@ impl Parser<'_> {
             let (rule, mut safety_property) = (spans[..bold].to_vec(), spans[bold..].to_vec());
             if let (false, Some(first)) = (rule.is_empty(), safety_property.first_mut()) {
                 first.text = first.text.trim_start().to_owned();
-                return Some(Moral {
+                return Some(Takeaway {
                     rule,
                     safety_property,
                 });

@@ -114,13 +114,13 @@ impl Parser<'_> {
     pub(super) fn parse_highlight_block(
         &mut self,
         fence: &Fence,
-        marks: &mut Vec<HighlightTarget>,
+        highlight_targets: &mut Vec<HighlightTarget>,
     ) {
         for number in self.line_numbers(&fence.body_range) {
             let bytes = self.source.line_range(number);
             if !self.source.line(number).trim().is_empty() {
-                for mark in self.parse_list(bytes, parse_target) {
-                    intern_target(mark, marks);
+                for highlight_target in self.parse_list(bytes, parse_target) {
+                    intern_target(highlight_target, highlight_targets);
                 }
             }
         }
@@ -131,9 +131,11 @@ impl Parser<'_> {
         &mut self,
         section: &Section<'_>,
         range: Range<usize>,
-        marks: &mut Vec<HighlightTarget>,
+        highlight_targets: &mut Vec<HighlightTarget>,
     ) -> Vec<Block> {
-        section.blocks(range, &mut |url, bytes| self.parse_link(url, bytes, marks))
+        section.blocks(range, &mut |url, bytes| {
+            self.parse_link(url, bytes, highlight_targets)
+        })
     }
 
     /// Parses Markdown text inside a fenced block, such as a hint or quiz feedback.
@@ -153,7 +155,7 @@ impl Parser<'_> {
         &mut self,
         url: &str,
         bytes: Range<usize>,
-        marks: &mut Vec<HighlightTarget>,
+        highlight_targets: &mut Vec<HighlightTarget>,
     ) -> Option<Link> {
         if url.starts_with("https://") || url.starts_with("http://") {
             return Some(Link::Web(url.to_owned()));
@@ -170,8 +172,12 @@ impl Parser<'_> {
             } else {
                 target.to_owned()
             };
-            let mark = self.parse_script_fragment(at.start + 1..at.end, &target, parse_target)?;
-            return Some(Link::Highlight(intern_target(mark, marks)));
+            let highlight_target =
+                self.parse_script_fragment(at.start + 1..at.end, &target, parse_target)?;
+            return Some(Link::Highlight(intern_target(
+                highlight_target,
+                highlight_targets,
+            )));
         }
         let lesson = url.strip_prefix("../").and_then(|path| {
             let (name, file) = path.split_once('/').unwrap_or((path, ""));
@@ -208,10 +214,15 @@ impl Parser<'_> {
 }
 
 /// Returns the index of a highlight target in `marks`, appending it first if it is new.
-fn intern_target(mark: HighlightTarget, marks: &mut Vec<HighlightTarget>) -> usize {
-    let found = marks.iter().position(|known| *known == mark);
+fn intern_target(
+    highlight_target: HighlightTarget,
+    highlight_targets: &mut Vec<HighlightTarget>,
+) -> usize {
+    let found = highlight_targets
+        .iter()
+        .position(|known| *known == highlight_target);
     found.unwrap_or_else(|| {
-        marks.push(mark);
-        marks.len() - 1
+        highlight_targets.push(highlight_target);
+        highlight_targets.len() - 1
     })
 }

@@ -103,7 +103,7 @@ fn each_step_plays_in_its_own_cluster_with_hidden_setup() {
     }
     assert_eq!(seen, [(1, 0), (5, 1), (3, 2), (1, 3), (3, 4)]);
     let vote = &guide.played().steps[1];
-    assert_eq!((vote.from.time.0, vote.actions.len()), (3_000, 1));
+    assert_eq!((vote.start.time.0, vote.actions.len()), (3_000, 1));
     let epilogue = &parse(LESSON).steps[1].epilogue;
     assert_eq!(epilogue.spans().next().unwrap().text, "It goes on.");
 }
@@ -120,7 +120,7 @@ fn a_lesson_needs_no_cluster_before_a_step_that_has_its_own() {
 fn time_freezes_just_before_the_decisive_message() {
     let (guide, mut session) = start_at_decision(LESSON);
     let decision = guide.decision().unwrap();
-    let arrival = decision.arrival.as_ref().unwrap();
+    let arrival = decision.triggering_delivery.as_ref().unwrap();
     assert_eq!(decision.member, NodeId(3));
     assert!(matches!(
         arrival.fact,
@@ -143,7 +143,7 @@ fn wrong_answer_plays_with_its_rule_off_then_asks_again() {
     guide.choose_answer(0, &mut session);
     assert_eq!(guide.broken_rule(), Some(Rule::OneVotePerTerm));
     assert_eq!(session.position(), before.0);
-    assert_next_event(&mut guide, &mut session, GuideEvent::Stopped);
+    assert_next_event(&mut guide, &mut session, GuideEvent::PlaybackStopped);
     assert_eq!(leaders(&session), [1, 5]);
     assert_eq!(session.now(), guide.played().steps[1].stop.time);
     let operations = session.operations().len();
@@ -160,7 +160,7 @@ fn wrong_answer_plays_with_its_rule_off_then_asks_again() {
     run_until_event(&mut guide, &mut session);
     assert_eq!((guide.broken_rule(), leaders(&session)), (None, vec![1]));
     assert_eq!(guide.forward_label(), ForwardLabel::Continue);
-    let moral = guide.step().moral().unwrap();
+    let moral = guide.step().takeaway().unwrap();
     assert_eq!(moral.rule.len(), 3);
     assert_eq!(moral.safety_property[0].text, "One leader.");
 }
@@ -225,9 +225,9 @@ fn task_in_a_later_cluster_can_be_graded() {
     let (mut guide, mut session) = start_at_decision(LESSON);
     guide.open_step(2, &mut session);
     put(&mut session, "name", 2);
-    assert_next_event(&mut guide, &mut session, GuideEvent::Done);
+    assert_next_event(&mut guide, &mut session, GuideEvent::TaskCompleted);
     let submission = Submission::new("own", 2, "", guide.solved_run().unwrap());
-    assert!(submission.grade(&parse(LESSON)).unwrap().is_reached);
+    assert!(submission.grade(&parse(LESSON)).unwrap().is_solved);
 }
 
 #[test]

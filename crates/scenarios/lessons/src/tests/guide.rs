@@ -54,7 +54,7 @@ fn guide_passes_through_reading_question_playback_and_task() {
     assert!(guide.feedback().is_none(), "feedback waits for the stop");
     assert!(guide.us_until_key_moment(&session).unwrap() > 100_000);
 
-    assert_next_event(&mut guide, &mut session, GuideEvent::Stopped);
+    assert_next_event(&mut guide, &mut session, GuideEvent::PlaybackStopped);
     assert_eq!(session.position(), guide.played_step().stop);
     assert_phase(&guide, StepPhase::Stopped, ForwardLabel::Continue);
     let [Highlight::Members(candidate)] = guide.feedback().unwrap().highlights else {
@@ -64,13 +64,13 @@ fn guide_passes_through_reading_question_playback_and_task() {
 
     guide.next(&mut session);
     assert_phase(&guide, StepPhase::Continuing, ForwardLabel::Skip);
-    assert_next_event(&mut guide, &mut session, GuideEvent::Opened);
+    assert_next_event(&mut guide, &mut session, GuideEvent::StepOpened);
     assert_eq!((guide.step_index(), guide.phase()), (2, StepPhase::Solving));
     assert_eq!(guide.forward_label(), ForwardLabel::Skip);
 
     let new = session.world().leader().unwrap().id();
     put(&mut session, "name", new.0);
-    assert_next_event(&mut guide, &mut session, GuideEvent::Done);
+    assert_next_event(&mut guide, &mut session, GuideEvent::TaskCompleted);
     assert_eq!(guide.phase(), StepPhase::Done { by_student: true });
     assert!(!guide.is_exploring(&session));
     guide.next(&mut session);
@@ -83,7 +83,7 @@ fn guide_passes_through_reading_question_playback_and_task() {
 fn time_to_next_moment_skips_the_current_one() {
     let (mut guide, mut session) = start_at_question();
     guide.choose_answer(0, &mut session);
-    let moments = guide.played_step().moments.clone();
+    let moments = guide.played_step().key_moments.clone();
     assert!(!moments.is_empty());
     for moment in moments {
         session.seek_position(moment);
@@ -94,7 +94,7 @@ fn time_to_next_moment_skips_the_current_one() {
 #[test]
 fn time_passes_during_a_question_without_running_the_script() {
     let (mut guide, mut session) = start_at_question();
-    let from = guide.played_step().from;
+    let from = guide.played_step().start;
     assert_eq!(session.position(), from);
     assert_next_event(&mut guide, &mut session, GuideEvent::AutoPaused);
     assert!(session.now() >= from.time.after(3_000_000));
@@ -108,7 +108,7 @@ fn time_passes_during_a_question_without_running_the_script() {
 #[test]
 fn exploring_student_returns_to_the_same_position() {
     let (mut guide, mut session) = start_at_question();
-    let from = guide.played_step().from;
+    let from = guide.played_step().start;
     session.act(Action::Crash { member: NodeId(1) }).unwrap();
     assert!(guide.is_exploring(&session));
     guide.return_to_lesson(&mut session);
@@ -121,7 +121,7 @@ fn exploring_student_returns_to_the_same_position() {
     session.seek_step(from.step - 10);
     assert!(guide.is_exploring(&session), "rewound to before the step");
     guide.next(&mut session);
-    assert_eq!(session.position(), guide.played_step().from);
+    assert_eq!(session.position(), guide.played_step().start);
 }
 
 #[test]
@@ -135,7 +135,7 @@ fn acting_during_playback_starts_exploring_and_skips_the_stop() {
     assert_eq!(run_until_event(&mut guide, &mut session), None);
     guide.return_to_lesson(&mut session);
     assert_eq!(guide.phase(), StepPhase::Playing);
-    assert_next_event(&mut guide, &mut session, GuideEvent::Stopped);
+    assert_next_event(&mut guide, &mut session, GuideEvent::PlaybackStopped);
 }
 
 #[test]
@@ -167,7 +167,7 @@ fn back_leads_to_the_beginning_of_the_step_and_then_to_the_step_before() {
     ] {
         guide.back(&mut session);
         assert_eq!((guide.step_index(), guide.phase()), (number, phase));
-        assert_eq!(session.position(), guide.played_step().from);
+        assert_eq!(session.position(), guide.played_step().start);
     }
 }
 
@@ -181,7 +181,7 @@ fn show_me_solves_the_task_and_lists_its_actions() {
     };
     assert!(matches!(put.action, Action::Request { .. }));
     assert_eq!(session.next_action().as_ref(), Some(put));
-    assert_next_event(&mut guide, &mut session, GuideEvent::Done);
+    assert_next_event(&mut guide, &mut session, GuideEvent::TaskCompleted);
     assert_eq!(guide.phase(), StepPhase::Done { by_student: false });
     assert_eq!(guide.goals_reached(), 1);
     assert_eq!(guide.solved_run(), None, "there is nothing to submit");
@@ -219,10 +219,10 @@ fn task_allows_undo_and_retry() {
     assert!(!guide.is_exploring(&session));
     put(&mut session, "name", 1);
     assert!(!guide.is_exploring(&session));
-    assert_next_event(&mut guide, &mut session, GuideEvent::Done);
+    assert_next_event(&mut guide, &mut session, GuideEvent::TaskCompleted);
     let done = guide.solved_run().unwrap();
     let last = done.actions.last().unwrap();
-    assert!(last.step > guide.played_step().from.step && done.end.step > last.step);
+    assert!(last.step > guide.played_step().start.step && done.end.step > last.step);
 
     let (mut guide, mut session) = start_at_task(LESSON);
     session.seek_step(20);
@@ -239,7 +239,7 @@ fn transient_goal_is_detected_between_polls() {
     let member = NodeId(2);
     session.act(Action::TimeOutNow { member }).unwrap();
     session.advance(2_000_000);
-    assert_eq!(guide.poll(&mut session), Some(GuideEvent::Done));
+    assert_eq!(guide.poll(&mut session), Some(GuideEvent::TaskCompleted));
     assert!(guide.solved_run().unwrap().end.time < session.now());
 }
 
@@ -263,7 +263,7 @@ fn lesson_continues_after_its_branch_is_deleted() {
     guide.next(&mut session);
     assert_eq!(guide.phase(), StepPhase::Finished);
     guide.back(&mut session);
-    assert_eq!(session.position(), guide.played_step().from);
+    assert_eq!(session.position(), guide.played_step().start);
 }
 
 #[test]
@@ -302,9 +302,9 @@ fn resume_restores_task_progress() {
     assert!(!resumed.is_exploring(&again));
     assert_eq!(again.branches().count(), 2, "the lesson and the sandbox");
     put(&mut again, "name", 1);
-    assert_next_event(&mut resumed, &mut again, GuideEvent::Done);
+    assert_next_event(&mut resumed, &mut again, GuideEvent::TaskCompleted);
     let actions = resumed.solved_run().unwrap().actions.iter();
-    let since = actions.filter(|action| action.step > resumed.played_step().from.step);
+    let since = actions.filter(|action| action.step > resumed.played_step().start.step);
     assert_eq!(since.count(), 2);
 
     let (_, session) = start_at_question();
@@ -315,7 +315,7 @@ fn resume_restores_task_progress() {
     let mut elsewhere = session.save().replay().unwrap();
     let changed = parse(&LESSON.replace("seed 7", "seed 8"));
     let resumed = Guide::resume(changed, 1, &mut elsewhere).unwrap();
-    assert_eq!(elsewhere.position(), resumed.played_step().from);
+    assert_eq!(elsewhere.position(), resumed.played_step().start);
     assert_eq!(elsewhere.seed(), 8);
 }
 
@@ -327,11 +327,11 @@ fn goals_are_reached_one_after_the_other() {
     let (mut guide, mut session) = start_at_task(&lesson);
     assert_eq!((guide.poll(&mut session), guide.goals_reached()), (None, 0));
     session.act(Action::Crash { member: NodeId(2) }).unwrap();
-    assert_eq!(guide.poll(&mut session), Some(GuideEvent::Reached));
+    assert_eq!(guide.poll(&mut session), Some(GuideEvent::GoalReached));
     assert_eq!(guide.goals_reached(), 1);
     assert_eq!(run_until_event(&mut guide, &mut session), None);
     session.act(Action::Restart { member: NodeId(2) }).unwrap();
-    assert_eq!(guide.poll(&mut session), Some(GuideEvent::Done));
+    assert_eq!(guide.poll(&mut session), Some(GuideEvent::TaskCompleted));
     assert_eq!(guide.goals_reached(), 2);
 }
 
@@ -366,7 +366,7 @@ fn a_hint_belongs_to_the_goal_above_it() {
     assert!(guide.reveal_hint() && !guide.reveal_hint());
     assert_eq!(texts(&guide), ["First."]);
     session.act(Action::Crash { member: NodeId(2) }).unwrap();
-    assert_eq!(guide.poll(&mut session), Some(GuideEvent::Reached));
+    assert_eq!(guide.poll(&mut session), Some(GuideEvent::GoalReached));
     assert!(guide.revealed_hints().is_empty(), "the goal is reached");
     assert!(guide.reveal_hint());
     assert_eq!(texts(&guide), ["Second."]);
@@ -402,7 +402,7 @@ fn time_is_frozen_until_the_condition_holds_or_it_is_advanced() {
     session.act(other).unwrap();
     assert_eq!(guide.poll(&mut session), Some(GuideEvent::Unfrozen));
     assert!(!guide.is_frozen());
-    assert_next_event(&mut guide, &mut session, GuideEvent::Done);
+    assert_next_event(&mut guide, &mut session, GuideEvent::TaskCompleted);
 
     guide.back(&mut session);
     assert!(guide.is_frozen(), "a restart freezes time again");
@@ -419,7 +419,7 @@ fn time_is_frozen_until_the_condition_holds_or_it_is_advanced() {
 fn finished_lesson_keeps_the_student_run() {
     let (mut guide, mut session) = start_at_task(LESSON);
     put(&mut session, "name", 1);
-    assert_next_event(&mut guide, &mut session, GuideEvent::Done);
+    assert_next_event(&mut guide, &mut session, GuideEvent::TaskCompleted);
     let position = (session.current_branch(), session.position());
     guide.next(&mut session);
     assert_eq!(guide.phase(), StepPhase::Finished);
@@ -437,16 +437,16 @@ fn student_run_stays_reachable_for_one_step_after_a_task() {
     let (mut guide, mut session) = start_at_task(&lesson);
     assert!(!guide.has_previous_attempt());
     put(&mut session, "name", 1);
-    assert_next_event(&mut guide, &mut session, GuideEvent::Done);
+    assert_next_event(&mut guide, &mut session, GuideEvent::TaskCompleted);
     let position = (session.current_branch(), session.position());
     guide.next(&mut session);
     assert!(guide.has_previous_attempt() && !guide.is_exploring(&session));
-    assert_eq!(session.position(), guide.played_step().from);
+    assert_eq!(session.position(), guide.played_step().start);
     guide.show_previous_attempt(&mut session);
     assert_eq!((session.current_branch(), session.position()), position);
     assert!(guide.is_exploring(&session));
     guide.return_to_lesson(&mut session);
-    assert_eq!(session.position(), guide.played_step().from);
+    assert_eq!(session.position(), guide.played_step().start);
     guide.next(&mut session);
     assert!(
         !guide.has_previous_attempt(),
@@ -486,7 +486,7 @@ Who will be the next?
     };
     let before = roles(&session);
     assert_next_event(&mut guide, &mut session, GuideEvent::AutoPaused);
-    assert!(session.position() > guide.played_step().from);
+    assert!(session.position() > guide.played_step().start);
     assert_eq!(roles(&session), before, "no election has started yet");
     session.advance(1_700);
     assert_ne!(roles(&session), before, "the election was imminent");

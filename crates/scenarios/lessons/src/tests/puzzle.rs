@@ -51,12 +51,12 @@ fn time_freezes_before_the_first_move_and_at_each_goal() {
     crash(&mut session, 1);
     let crashed = session.position();
     session.advance(9_000);
-    assert_eq!(guide.poll(&mut session), Some(GuideEvent::Reached));
+    assert_eq!(guide.poll(&mut session), Some(GuideEvent::GoalReached));
     assert_eq!(session.position(), crashed, "time is rewound to the goal");
     assert!(guide.is_frozen() && !guide.is_exploring(&session));
     put(&mut session, "name", 3);
     assert_eq!(guide.poll(&mut session), Some(GuideEvent::Unfrozen));
-    assert_next_event(&mut guide, &mut session, GuideEvent::Done);
+    assert_next_event(&mut guide, &mut session, GuideEvent::TaskCompleted);
     assert_eq!(session.position(), guide.solved_run().unwrap().end);
     assert!(guide.is_frozen(), "time freezes at the last goal");
     assert_eq!(
@@ -74,9 +74,9 @@ fn time_keeps_running_if_waiting_reaches_the_next_goal() {
     put(&mut session, "name", 3);
     assert_eq!(guide.poll(&mut session), Some(GuideEvent::Unfrozen));
     crash(&mut session, 1);
-    assert_eq!(guide.poll(&mut session), Some(GuideEvent::Reached));
+    assert_eq!(guide.poll(&mut session), Some(GuideEvent::GoalReached));
     assert!(!guide.is_frozen());
-    assert_next_event(&mut guide, &mut session, GuideEvent::Done);
+    assert_next_event(&mut guide, &mut session, GuideEvent::TaskCompleted);
 }
 
 #[test]
@@ -89,25 +89,25 @@ fn restart_resets_the_move_count_even_after_resume() {
     let mut guide = Guide::resume(parse(PUZZLE), 0, &mut session).unwrap();
     assert_eq!(guide.move_count(&session), 1);
     assert!(guide.is_frozen(), "a resumed puzzle starts frozen");
-    guide.start_again(&mut session);
+    guide.restart_task(&mut session);
     assert_eq!(guide.move_count(&session), 0);
     assert_eq!(guide.phase(), StepPhase::Solving);
-    assert_eq!(session.position(), guide.played_step().from);
+    assert_eq!(session.position(), guide.played_step().start);
     assert!(guide.is_frozen() && !guide.has_previous_attempt());
     crash(&mut session, 1);
     put(&mut session, "name", 3);
-    while run_until_event(&mut guide, &mut session) != Some(GuideEvent::Done) {}
-    guide.start_again(&mut session);
+    while run_until_event(&mut guide, &mut session) != Some(GuideEvent::TaskCompleted) {}
+    guide.restart_task(&mut session);
     assert_eq!((guide.move_count(&session), guide.solved_run()), (0, None));
 }
 
 #[test]
 fn hints_skip_what_is_already_done() {
     let (mut guide, mut session) = start_lesson(PUZZLE);
-    assert_eq!(guide.request_hint(&session), HintOutcome::Hint);
+    assert_eq!(guide.request_hint(&session), HintOutcome::Revealed);
     assert_eq!(guide.revealed_hints().len(), 1);
     assert!(!guide.has_hint(&session));
-    assert_eq!(guide.request_hint(&session), HintOutcome::Nothing);
+    assert_eq!(guide.request_hint(&session), HintOutcome::NoMoreHints);
     crash(&mut session, 1);
     guide.poll(&mut session);
     assert!(guide.revealed_hints().is_empty() && guide.has_hint(&session));
@@ -122,7 +122,7 @@ fn hints_skip_what_is_already_done() {
     session.advance(9_000);
     guide.poll(&mut session);
     assert!(guide.revealed_hints().is_empty(), "the hint is obsolete");
-    assert_eq!(guide.request_hint(&session), HintOutcome::Hint);
+    assert_eq!(guide.request_hint(&session), HintOutcome::Revealed);
     assert!(hint_text(&guide).starts_with("Write it through"));
 }
 
@@ -137,7 +137,7 @@ fn help_advises_waiting_if_no_move_is_needed() {
     let (mut guide, mut session) = start_lesson(PUZZLE);
     crash(&mut session, 1);
     guide.poll(&mut session);
-    assert_eq!(guide.request_hint(&session), HintOutcome::Hint);
+    assert_eq!(guide.request_hint(&session), HintOutcome::Revealed);
     put(&mut session, "name", 3);
     assert_eq!(guide.request_hint(&session), HintOutcome::Wait);
     assert_eq!(guide.revealed_hints().len(), 1, "no other hint");

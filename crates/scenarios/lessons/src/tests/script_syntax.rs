@@ -48,7 +48,7 @@ fn end_of_a_request_without_via_is_a_key_moment() {
         "## One\nWatch.\n```quorum\nput a 1\n```\n",
     );
     let (_, played) = play(&Lesson::parse(&text).unwrap()).unwrap();
-    assert_eq!(played.steps[0].moments, [played.steps[0].end]);
+    assert_eq!(played.steps[0].key_moments, [played.steps[0].end]);
 }
 
 #[test]

@@ -24,8 +24,8 @@ fn submission_round_trips_through_a_link_and_passes() {
     let read_back = Submission::from_link(&link).unwrap();
     assert_eq!(read_back, submission);
     let grade = read_back.grade(&parse(LESSON)).unwrap();
-    assert!(grade.is_reached && read_back.passes_grading(&parse(LESSON)));
-    assert_eq!(grade.actions, 2);
+    assert!(grade.is_solved && read_back.passes_grading(&parse(LESSON)));
+    assert_eq!(grade.action_count, 2);
     let (same, _) = solve_and_submit("somebody else");
     let same_grade = same.grade(&parse(LESSON)).unwrap();
     assert_eq!(same_grade, grade, "identical runs have the same trace hash");
@@ -41,8 +41,8 @@ fn submission_that_misses_the_goal_fails() {
     recording.end.time = last.time;
     submission.run = recording.into();
     let grade = submission.grade(&parse(LESSON)).unwrap();
-    assert!(!grade.is_reached && !submission.passes_grading(&parse(LESSON)));
-    assert_eq!(grade.actions, 1);
+    assert!(!grade.is_solved && !submission.passes_grading(&parse(LESSON)));
+    assert_eq!(grade.action_count, 1);
 }
 
 #[test]
@@ -76,7 +76,7 @@ fn old_submission_is_graded_with_its_own_edition() {
     put(&mut session, "name", 1);
     run_until_event(&mut guide, &mut session).unwrap();
     let submission = Submission::new("leader-crashes", 2, "", guide.solved_run().unwrap());
-    assert!(submission.grade(&parse(LESSON)).unwrap().is_reached);
+    assert!(submission.grade(&parse(LESSON)).unwrap().is_solved);
 }
 
 #[test]
@@ -93,7 +93,7 @@ fn submission_passes_only_with_the_etcd_version_of_its_lesson() {
     let submission = Submission::new("leader-crashes", 2, "", guide.solved_run().unwrap());
     let submission = Submission::from_link(&submission.to_link().unwrap()).unwrap();
     let grade = submission.grade(&parse(&text)).unwrap();
-    assert_eq!((grade.is_reached, grade.actions), (true, 1));
+    assert_eq!((grade.is_solved, grade.action_count), (true, 1));
     assert_eq!(
         submission.grade(&parse(LESSON)),
         Err(SubmissionError::OtherRun)

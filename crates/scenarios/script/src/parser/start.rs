@@ -155,7 +155,10 @@ fn find_history(source: &str) -> Result<LogHistory, String> {
     if let Feasibility::Possible(history) = verdict.feasibility {
         return Ok(history);
     }
-    let explanation = given.notation.explain(&given.logs, &verdict).join(" ");
+    let explanation = given
+        .notation
+        .explain_verdict(&given.logs, &verdict)
+        .join(" ");
     // The logs may be impossible only because of the way in which they were read.
     let notes = given.notes.iter().chain(&given.warning);
     let notes = notes.filter(|_| given.has_entry_note);

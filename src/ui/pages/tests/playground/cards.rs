@@ -141,12 +141,12 @@ fn each_message_card_names_both_ends_and_has_a_sentence_for_its_kind() {
         {
             let card = MessageCard::new(session, id).unwrap();
             let name = |end| {
-                card.sentence
+                card.description
                     .find(&quorum_view::Names::default().address_name(end))
                     .unwrap()
             };
             assert!(name(card.message.from) < name(card.message.to));
-            seen += &format!("{}: {}\n", card.message.kind, card.sentence);
+            seen += &format!("{}: {}\n", card.message.kind, card.description);
         }
     }
     for line in [

@@ -47,7 +47,7 @@ fn switch_changes_the_view_and_a_reload_keeps_it() {
         assert_eq!(drawn(&tab), [name]);
         tab.reload();
         assert_eq!(drawn(&tab), [name]);
-        assert!(tab.is_on(RouteId::Home) && tab.text(PRESSED).to_lowercase() == name);
+        assert!(tab.is_on_route(RouteId::Home) && tab.text(PRESSED).to_lowercase() == name);
     }
 }
 

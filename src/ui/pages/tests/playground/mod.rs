@@ -450,7 +450,7 @@ fn messages_of_a_new_leader_are_not_drawn_ahead_of_the_hold() {
         let mut flights = page.player.frame().messages_in_flight.iter();
         flights.any(|flight| flight.label == "no-op")
     };
-    while page.player.frame().vitals.leader.is_none() {
+    while page.player.frame().health.leader.is_none() {
         assert!(!shows_no_op(&page));
         page.frame_after(FRAME_US);
     }

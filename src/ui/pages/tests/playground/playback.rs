@@ -64,7 +64,7 @@ fn slider_gives_a_write_room_however_long_the_cluster_idles() {
     let track = EventTrack::new(&page.player.session);
     let [start, end] = [sent, sent.after(50_000)].map(|it| track.percent_at(it));
     assert!(end - start > 15.0, "{start} to {end}");
-    assert_eq!(track.action_marks, [start]);
+    assert_eq!(track.action_markers, [start]);
     assert_eq!(
         [0.0, start, 100.0].map(|it| track.time_at(it).0),
         [0, sent.0, page.position().time.0]

@@ -10,7 +10,7 @@ fn restored(run: String, state: String) -> Page {
     tab.session.insert("quorum.playground.home.run", &run);
     tab.session.insert("quorum.playground.home.at", &state);
     tab.reload();
-    assert!(tab.is_on(RouteId::Home) && !tab.has_notice());
+    assert!(tab.is_on_route(RouteId::Home) && !tab.has_notice());
     tab.page
 }
 

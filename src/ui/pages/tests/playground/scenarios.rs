@@ -117,7 +117,7 @@ fn reader_can_act_at_any_moment_and_return() {
             assert_eq!(bar(&tab), ["You have taken over.", "Back to the scenario"]);
             assert!(tab.player.playback.is_playing);
             assert!(!tab.dom().has(".pg-notice p"));
-            tab.send(Bar::Return);
+            tab.send(Bar::ReturnToScript);
             assert_eq!((bar(&tab), tab.position()), (before.clone(), left_at));
             assert!(!tab.player.playback.is_playing && !tab.shows("mine"));
         }
@@ -223,7 +223,7 @@ fn error_takes_the_clusters_place_until_the_script_changes() {
 
     tab.page
         .open_location(Location::of_script("start 3 members"));
-    tab.page.settle();
+    tab.page.sync_navigation();
     assert_eq!(tab.dom().count(".member"), 3);
 }
 
@@ -278,7 +278,7 @@ fn another_url_ends_the_scenario() {
 #[test]
 fn show_parameter_keeps_the_embeds_panels() {
     let tab = Tab::open("?show=log#s=start%203%20members");
-    assert!(tab.is_on(RouteId::Embed) && tab.dom().has(BUTTON));
+    assert!(tab.is_on_route(RouteId::Embed) && tab.dom().has(BUTTON));
 }
 
 #[test]
@@ -286,7 +286,7 @@ fn script_with_ten_members_opens_with_the_embeds_panels() {
     let mut tab =
         open("start 10 members\nput a 1\n# Paused\npause leader\nwait 1s\n# Write\nput a 2");
     for _ in 0..2 {
-        assert!(tab.is_on(RouteId::Embed) && tab.dom().has(".logs"));
+        assert!(tab.is_on_route(RouteId::Embed) && tab.dom().has(".logs"));
         assert_eq!(bar(&tab), ["Paused", "Play"]);
         assert!(tab.tools.client.rows.is_empty());
         play_step(&mut tab);
@@ -298,7 +298,7 @@ fn script_with_ten_members_opens_with_the_embeds_panels() {
 #[test]
 fn built_in_scenario_opens_at_its_usual_moment_with_its_captions() {
     let mut tab = Tab::open("?playground&scenario=figure-7");
-    assert!(tab.is_on(RouteId::Playground) && tab.layout.is_open(ViewId::Logs));
+    assert!(tab.is_on_route(RouteId::Playground) && tab.layout.is_open(ViewId::Logs));
     assert_contains(&tab.text(CAPTION), "The seven logs now match the figure");
     assert!(!tab.dom().has(".logs-caption") && tab.tools.client.rows.is_empty());
     play_step(&mut tab);
@@ -318,7 +318,7 @@ fn edited_script_stays_at_its_step_and_leaves_the_saved_playground_alone() {
     tab.page.open_location(Location::of_script(
         &EXAMPLES[3].script().replace("11", "21"),
     ));
-    tab.page.settle();
+    tab.page.sync_navigation();
     assert!(tab.shows("21"));
     assert_eq!(tab.text(BUTTON), "Next");
     tab.write("mine");

@@ -30,8 +30,8 @@ pub fn view_details(page: &KeyDetails, names: &Names) -> Html {
 
 fn view_metadata(state: &KeyState) -> Html {
     let KeyState::Present {
-        created,
-        modified,
+        create_revision,
+        mod_revision,
         version,
         lease,
         ..
@@ -41,8 +41,8 @@ fn view_metadata(state: &KeyState) -> Html {
     };
     html! {
         <dl class="key-numbers">
-            {name_value_row(tr!("keys.created"), created.into())}
-            {name_value_row(tr!("keys.modified"), modified.into())}
+            {name_value_row(tr!("keys.created"), create_revision.into())}
+            {name_value_row(tr!("keys.modified"), mod_revision.into())}
             {name_value_row(tr!("keys.version"), version.into())}
             if let Some(lease) = lease { {name_value_row(tr!("keys.lease"), lease.into())} }
         </dl>
@@ -71,11 +71,11 @@ fn view_differing_replicas(page: &KeyDetails, names: &Names) -> Html {
         return html! { <p class="faint">{tr!("keys.as-here")}</p> };
     }
     let others = page.row.differing_replicas.iter().map(|other| {
-        let class = match other.lag {
+        let class = match other.cause {
             DifferenceCause::Conflict => "error",
             DifferenceCause::Behind | DifferenceCause::Ahead => "warn",
         };
-        html! { <li {class}>{format!("{} {}", difference_symbol(other.lag), describe_difference(other, names))}</li> }
+        html! { <li {class}>{format!("{} {}", difference_symbol(other.cause), describe_difference(other, names))}</li> }
     });
     html! { <ul class="key-members">{for others}</ul> }
 }
@@ -98,11 +98,11 @@ fn view_history(page: &KeyDetails) -> Html {
                 </tr></thead>
                 <tbody>{for rows}</tbody>
             </table>
-            if page.older > 0 {
-                <p class="faint">{tr!("keys.history-older", n = page.older)}</p>
+            if page.omitted_revisions > 0 {
+                <p class="faint">{tr!("keys.history-older", n = page.omitted_revisions)}</p>
             }
-            if page.compacted > 0 {
-                <p class="faint">{tr!("keys.history-compacted", n = page.compacted)}</p>
+            if page.compacted_puts > 0 {
+                <p class="faint">{tr!("keys.history-compacted", n = page.compacted_puts)}</p>
             }
         </>
     }

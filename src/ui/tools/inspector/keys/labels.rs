@@ -17,8 +17,10 @@ pub fn difference_symbol(lag: DifferenceCause) -> &'static str {
 pub fn describe_key_state(state: &KeyState) -> String {
     match state {
         KeyState::Present {
-            value, modified, ..
-        } => tr!("keys.there", value = value, revision = modified),
+            value,
+            mod_revision,
+            ..
+        } => tr!("keys.there", value = value, revision = mod_revision),
         KeyState::Deleted(revision) => tr!("keys.was-deleted", revision = revision),
         KeyState::Absent => tr!("keys.absent").to_owned(),
     }
@@ -26,7 +28,7 @@ pub fn describe_key_state(state: &KeyState) -> String {
 
 /// Describes how another member's copy of a key differs from the selected member's.
 pub fn describe_difference(other: &DifferingReplica, names: &Names) -> String {
-    let key = match other.lag {
+    let key = match other.cause {
         DifferenceCause::Behind => key!("keys.lag.behind"),
         DifferenceCause::Ahead => key!("keys.lag.ahead"),
         DifferenceCause::Conflict => key!("keys.lag.conflict"),

@@ -54,14 +54,14 @@ pub fn KeyList(props: &KeyListProps) -> Html {
         let rows = |pixels: i32| usize::try_from(pixels / ROW_HEIGHT_PX).unwrap_or(0);
         Message::Scrolled(rows(list.scroll_top()), rows(list.client_height()))
     });
-    let open = view.open.as_ref().and_then(|open| open.index);
-    let indexes = view.first..;
+    let open = view.selected.as_ref().and_then(|open| open.index);
+    let indexes = view.first_row..;
     let rows = indexes
         .zip(&view.rows)
         .map(|(index, row)| view_row(index, view.total, row, open == Some(index), names));
     let member = names.member(view.member);
     let height = view.total as i32 * ROW_HEIGHT_PX;
-    let above = view.first as i32 * ROW_HEIGHT_PX;
+    let above = view.first_row as i32 * ROW_HEIGHT_PX;
     html! {
         <div id="key-list" class="keys-list" role="listbox" tabindex="0" ref={node}
             aria-label={tr!("keys.list", member = member)}
@@ -92,8 +92,10 @@ fn view_row(index: usize, total: usize, row: &KeyRow, open: bool, names: &Names)
     let key = (!open).then(|| row.key.clone());
     let (value, revision, class) = match &row.local_state {
         KeyState::Present {
-            value, modified, ..
-        } => (value.clone(), modified.to_string(), "kv"),
+            value,
+            mod_revision,
+            ..
+        } => (value.clone(), mod_revision.to_string(), "kv"),
         KeyState::Deleted(revision) => {
             let value = tr!("keys.history-deleted").to_owned();
             (value, revision.to_string(), "kv gone")
@@ -113,7 +115,7 @@ fn view_row(index: usize, total: usize, row: &KeyRow, open: bool, names: &Names)
 
 /// Renders a badge with the IDs of the members that have a different value for a key, or nothing if all agree.
 fn view_difference_badge(replicas: &[DifferingReplica], names: &Names) -> Html {
-    let lags = replicas.iter().map(|replica| replica.lag);
+    let lags = replicas.iter().map(|replica| replica.cause);
     let Some(worst) = lags.max_by_key(|lag| *lag as u8) else {
         return Html::default();
     };

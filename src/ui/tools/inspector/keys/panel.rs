@@ -27,9 +27,9 @@ pub fn view_panel(state: &State, names: &Shared<Names>) -> Html {
                 {view_filters(state)}
                 {view_member_revisions(view, names)}
             </div>
-            if view.running {
+            if view.is_running {
                 {view_list(view, state, names)}
-                if let Some(open) = &view.open { {view_details(open, names)} }
+                if let Some(open) = &view.selected { {view_details(open, names)} }
                 if !view.leases.is_empty() { {view_leases(view)} }
             } else {
                 <p class="sect faint">{tr!("keys.down", member = names.member(view.member))}</p>
@@ -73,10 +73,10 @@ fn view_member_revisions(view: &KeysView, names: &Names) -> Html {
     let chip = |store: &StoreView| {
         let text = match store.revision {
             None => tr!("keys.store-down").to_owned(),
-            Some(_) if store.behind > 0 => tr!("keys.behind", n = store.behind),
+            Some(_) if store.revisions_behind > 0 => tr!("keys.behind", n = store.revisions_behind),
             Some(revision) => revision.to_string(),
         };
-        let is_lagging = store.revision.is_none() || store.behind > 0;
+        let is_lagging = store.revision.is_none() || store.revisions_behind > 0;
         let selected = (store.member == view.member).then_some("own");
         html! {
             <li class={classes!(is_lagging.then_some("warn"), selected)} data-member={store.member.to_string()}>
@@ -85,7 +85,7 @@ fn view_member_revisions(view: &KeysView, names: &Names) -> Html {
         }
     };
     let mut stores = view.stores.iter();
-    let equal = stores.all(|store| store.revision.is_some() && store.behind == 0);
+    let equal = stores.all(|store| store.revision.is_some() && store.revisions_behind == 0);
     html! {
         <>
             if equal {
@@ -93,8 +93,8 @@ fn view_member_revisions(view: &KeysView, names: &Names) -> Html {
             } else {
                 <ul class="stores" data-testid="stores">{for view.stores.iter().map(chip)}</ul>
             }
-            if view.compacted > 0 {
-                <p class="faint">{tr!("keys.compacted", revision = view.compacted)}</p>
+            if view.compact_revision > 0 {
+                <p class="faint">{tr!("keys.compacted", revision = view.compact_revision)}</p>
             }
         </>
     }
@@ -103,13 +103,13 @@ fn view_member_revisions(view: &KeysView, names: &Names) -> Html {
 /// Renders the etcd leases, each with its remaining TTL and attached keys.
 fn view_leases(view: &KeysView) -> Html {
     let row = |lease: &LeaseView| {
-        let keys = match lease.keys {
+        let keys = match lease.key_count {
             0 => "–".to_owned(),
             1 => lease.first_key.clone(),
             n => tr!("keys.attached", n = n, key = lease.first_key),
         };
-        let granted = ("granted", &lease.granted as &dyn std::fmt::Display);
-        let left = match &lease.left {
+        let granted = ("granted", &lease.granted_ttl_secs as &dyn std::fmt::Display);
+        let left = match &lease.remaining_ttl_secs {
             Some(left) => tr_with(key!("keys.left"), &[("left", left), granted]),
             None => tr_with(key!("keys.left-unknown"), &[granted]),
         };
@@ -123,8 +123,8 @@ fn view_leases(view: &KeysView) -> Html {
         <div class="sect">
             <h2>{tr!("keys.leases")}</h2>
             <ul class="leases" data-testid="leases">{for view.leases.iter().map(row)}</ul>
-            if view.more_leases > 0 {
-                <p class="faint">{tr!("keys.more", n = view.more_leases)}</p>
+            if view.omitted_leases > 0 {
+                <p class="faint">{tr!("keys.more", n = view.omitted_leases)}</p>
             }
         </div>
     }

@@ -18,12 +18,12 @@ fn long_list_renders_only_visible_rows() {
     let mut state = State::default();
     let view = send(&mut state, Message::Scrolled(60, 10), &player);
     assert_eq!(view.total, 120);
-    assert!(view.rows.len() < 40 && view.first <= 60);
-    assert!(view.first + view.rows.len() >= 70);
+    assert!(view.rows.len() < 40 && view.first_row <= 60);
+    assert!(view.first_row + view.rows.len() >= 70);
     let next = send(&mut state, Message::Scrolled(61, 10), &player);
     assert!(next == view, "scrolling by one row must not re-render");
     let view = send(&mut state, Message::SetPrefix("key011".to_owned()), &player);
-    assert_eq!((view.total, view.first), (10, 0));
+    assert_eq!((view.total, view.first_row), (10, 0));
 }
 
 #[test]
@@ -40,14 +40,14 @@ fn keyboard_moves_selection_through_list() {
         (isize::MIN, "key0000"),
     ] {
         let view = send(&mut state, Message::MoveSelection(rows), &player);
-        let open = view.open.as_ref().unwrap();
+        let open = view.selected.as_ref().unwrap();
         assert_eq!(open.row.name, name);
         assert_eq!(open.index, Some(state.scroll_request.row));
     }
     let view = send(&mut state, Message::Select(None), &player);
-    assert!(view.open.is_none());
+    assert!(view.selected.is_none());
     let view = send(&mut state, Message::MoveSelection(isize::MAX), &player);
-    assert_eq!(view.open.as_ref().unwrap().row.name, "key0029");
+    assert_eq!(view.selected.as_ref().unwrap().row.name, "key0029");
 }
 
 #[test]
@@ -69,8 +69,8 @@ fn list_shows_selected_members_keys_at_playhead() {
 fn reopened_list_starts_at_top() {
     let player = player_with_keys(120);
     let mut state = State::default();
-    assert!(send(&mut state, Message::Scrolled(60, 10), &player).first > 0);
+    assert!(send(&mut state, Message::Scrolled(60, 10), &player).first_row > 0);
     state.drop_view_model();
     state.refresh(&player);
-    assert_eq!(state.view_model.as_ref().unwrap().first, 0);
+    assert_eq!(state.view_model.as_ref().unwrap().first_row, 0);
 }

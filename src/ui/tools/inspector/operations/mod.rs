@@ -201,7 +201,7 @@ impl State {
             return;
         }
         let options = OperationChartOptions {
-            view: self.viewport.time_window,
+            window: self.viewport.time_window,
             size: self.viewport.size,
             prefix: self.prefix.clone(),
             selected: self.selected,

@@ -97,7 +97,7 @@ fn view_details(page: &OperationDetails) -> Html {
         let link = button("moment", names::format_seconds(time), Message::Seek(time));
         name_value_row(name, link)
     };
-    let response = if page.unknown {
+    let response = if page.is_indeterminate {
         let not_known = tr!("clients.not-known");
         html! { <span class="warn">{format!("{} · {not_known}", page.response)}</span> }
     } else {

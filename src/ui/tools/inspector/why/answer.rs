@@ -21,8 +21,8 @@ pub fn view(answer: &Answer, names: &Names) -> Html {
             <p data-testid="why-answer">{view_spans(&answer.text, names)}</p>
             if let Some(overlap) = &answer.overlap { {view_overlap(overlap, names)} }
             <p class="why-source">{answer.rule.clone()}</p>
-            if let Some(without) = answer.disabled_rule {
-                <p class="warn">{"⚠ "}{tr!("why.page.rule-off", without = without)}</p>
+            if let Some(disabled_rule) = answer.disabled_rule {
+                <p class="warn">{"⚠ "}{tr!("why.page.rule-off", without = disabled_rule)}</p>
             }
             // In a new tab, so that the run is kept.
             <a class="why-lesson" href={lesson_url} target="_blank" rel="noopener">{answer.lesson.title}</a>

@@ -34,16 +34,16 @@ const CHAR_WIDTH: f64 = 6.1;
 
 /// Renders whether a log entry can still be lost, as a sentence and a chart.
 pub fn view(certainty: &CertaintyDiagram) -> Html {
-    let verdict = match certainty.verdict {
+    let verdict = match certainty.status {
         CertaintyStatus::Certain => "certain",
-        CertaintyStatus::Open => "open",
-        CertaintyStatus::Gone => "gone",
+        CertaintyStatus::Undecided => "open",
+        CertaintyStatus::Lost => "gone",
     };
     let caption = if certainty.failure_scenarios.is_empty() {
         let all = certainty
             .survival_counts
             .last()
-            .map_or(0, |share| share.all);
+            .map_or(0, |share| share.total);
         tr!("certain.futures-many", all = all)
     } else {
         tr!("certain.futures").to_owned()
@@ -55,7 +55,7 @@ pub fn view(certainty: &CertaintyDiagram) -> Html {
             } else {
                 <p><code>{certainty.command.clone()}</code></p>
             }
-            <p class="dim">{certainty.about.clone()}</p>
+            <p class="dim">{certainty.origin.clone()}</p>
             <h2 class="verdict">{certainty.headline.clone()}</h2>
             <p>{certainty.remark.clone()}</p>
             {view_chart(certainty)}
@@ -68,7 +68,7 @@ pub fn view(certainty: &CertaintyDiagram) -> Html {
 pub fn view_event_list(certainty: &CertaintyDiagram, names: &Names) -> Html {
     let events = certainty.events.iter().map(|event| {
         html! {
-            <li>{button("moment", event.ms.clone(), Message::SeekTime(event.at))}<span>{view_spans(&event.sentence, names)}</span></li>
+            <li>{button("moment", event.elapsed_ms_text.clone(), Message::SeekTime(event.at))}<span>{view_spans(&event.description, names)}</span></li>
         }
     });
     html! {
@@ -95,8 +95,11 @@ pub fn view_chart(certainty: &CertaintyDiagram) -> Html {
         .last()
         .map_or(0, |share| share.from_us);
     let default_time = axis.begin.after(decided);
-    let certain = certainty.milestones.iter().find(|mark| mark.is_certain);
-    let certain_x = certain.map_or(CHART_WIDTH, |mark| x_at(axis, mark.at_us));
+    let certain = certainty
+        .milestones
+        .iter()
+        .find(|milestone| milestone.is_certain);
+    let certain_x = certain.map_or(CHART_WIDTH, |milestone| x_at(axis, milestone.at_us));
     let scenarios = certainty.failure_scenarios.iter().enumerate();
     let scenarios = scenarios.map(|(index, scenario)| {
         let y = TOP_MARGIN + index as f64 * ROW_HEIGHT;
@@ -128,7 +131,7 @@ fn view_survival_counts(shares: &[SurvivalCount], axis: &LogScaleTimeAxis) -> Ve
         .take_while(|share| share.survived == 0)
         .count();
     for share in shares[first..].iter().rev() {
-        let long_text = tr!("certain.share", kept = share.survived, all = share.all);
+        let long_text = tr!("certain.share", kept = share.survived, all = share.total);
         let anchor = x_at(axis, share.from_us);
         let text = if labels.is_empty() || anchor + width(&long_text) <= max_x {
             long_text
@@ -141,7 +144,7 @@ fn view_survival_counts(shares: &[SurvivalCount], axis: &LogScaleTimeAxis) -> Ve
             continue;
         }
         max_x = from - CHAR_WIDTH;
-        let survives_all = share.survived == share.all;
+        let survives_all = share.survived == share.total;
         let class = if survives_all { "all" } else { "some" };
         labels.push(html! { <text {class} x={format!("{from:.1}")} y="11">{text}</text> });
     }
@@ -159,15 +162,15 @@ fn view_scenario_row(
     certain_x: f64,
     default_time: SimTime,
 ) -> Html {
-    let without: Vec<String> = scenario
+    let failed_members: Vec<String> = scenario
         .failed_members
         .iter()
         .map(NodeId::to_string)
         .collect();
-    let label = if without.is_empty() {
+    let label = if failed_members.is_empty() {
         tr!("certain.nobody").to_owned()
     } else {
-        without.join(" ")
+        failed_members.join(" ")
     };
     let bar = |class: &'static str, from: f64, to: f64| {
         let (x, width) = (format!("{from:.1}"), format!("{:.1}", to - from));
@@ -223,7 +226,7 @@ fn time_at_pointer(event: &MouseEvent, axis: &LogScaleTimeAxis) -> Option<SimTim
 fn area_path(shares: &[SurvivalCount], axis: &LogScaleTimeAxis, end: f64) -> String {
     let mut path = format!("M{PLOT_LEFT} {end}");
     for share in shares {
-        let y = end - AREA_PLOT_HEIGHT * share.survived as f64 / share.all.max(1) as f64;
+        let y = end - AREA_PLOT_HEIGHT * share.survived as f64 / share.total.max(1) as f64;
         path += &format!("H{:.1}V{y:.1}", x_at(axis, share.from_us));
     }
     path + &format!("H{CHART_WIDTH}V{end}Z")
@@ -239,7 +242,7 @@ fn view_markers(
 ) -> Vec<Html> {
     let mut label_xs: Vec<f64> = milestones
         .iter()
-        .map(|mark| x_at(axis, mark.at_us))
+        .map(|milestone| x_at(axis, milestone.at_us))
         .collect();
     for i in 0..label_xs.len() {
         let min_x = match i {
@@ -254,17 +257,17 @@ fn view_markers(
         max_x = *x - LABEL_SPACING;
     }
     let y = format!("{:.1}", end + 21.0);
-    let markers = milestones.iter().zip(label_xs).map(|(mark, middle)| {
-        let class = if mark.is_certain { "sure" } else { "learns" };
-        let (from, top) = (x_at(axis, mark.at_us), TOP_MARGIN - 4.0);
+    let markers = milestones.iter().zip(label_xs).map(|(milestone, middle)| {
+        let class = if milestone.is_certain { "sure" } else { "learns" };
+        let (from, top) = (x_at(axis, milestone.at_us), TOP_MARGIN - 4.0);
         let (bend, bottom) = (end + 1.0, end + 10.0);
         let line = format!("M{from:.1} {top}V{bend:.1}L{middle:.1} {bottom:.1}");
         let x = format!("{middle:.1}");
         html! {
             <g {class} text-anchor="middle">
                 <path d={line} />
-                <text class="ms" x={x.clone()} y={y.clone()}>{format_duration(mark.at_us)}</text>
-                <text {x} y={format!("{:.1}", end + 34.0)}>{mark.name.clone()}</text>
+                <text class="ms" x={x.clone()} y={y.clone()}>{format_duration(milestone.at_us)}</text>
+                <text {x} y={format!("{:.1}", end + 34.0)}>{milestone.label.clone()}</text>
             </g>
         }
     });

@@ -17,21 +17,24 @@ pub fn view_milestones(state: &State, names: &Names) -> Html {
 }
 
 fn view_before_and_after_certain(certainty: &CertaintyDiagram, names: &Names) -> Html {
-    let certain = certainty.milestones.iter().find(|mark| mark.is_certain);
-    let since = certain.map(|mark| certainty.axis.begin.after(mark.at_us));
+    let certain = certainty
+        .milestones
+        .iter()
+        .find(|milestone| milestone.is_certain);
+    let since = certain.map(|milestone| certainty.axis.begin.after(milestone.at_us));
     let is_before = |event: &EntryEvent| since.is_none_or(|since| event.at < since);
     let events = &certainty.events;
     let (before, after) = events.split_at(events.partition_point(is_before));
     let period = |class: &'static str, heading: &str, events: &[EntryEvent]| {
         let events = events.iter().map(|event| {
-            html! { <li><span class="ms">{format!("{} ms", event.ms)}</span>{" "}<span>{view_spans(&event.sentence, names)}</span></li> }
+            html! { <li><span class="ms">{format!("{} ms", event.elapsed_ms_text)}</span>{" "}<span>{view_spans(&event.description, names)}</span></li> }
         });
         html! { <section {class}><h2>{heading.to_owned()}</h2><ol>{for events}</ol></section> }
     };
     html! {
         <>
             <p><code>{certainty.command.clone()}</code></p>
-            if certainty.verdict == CertaintyStatus::Certain {
+            if certainty.status == CertaintyStatus::Certain {
                 {period("at-risk", tr!("certain.may-be-lost"), before)}
                 {period("safe", &certainty.headline, after)}
             } else {

@@ -51,7 +51,10 @@ impl CachedCertainty {
     /// Recomputes the analysis only if the result may have changed, because inspecting the members' disks is slow.
     fn refresh(&mut self, entry: Option<(Index, Term)>, session: &Session) {
         let (branch, now) = (session.current_branch(), session.position());
-        let is_over = self.certainty.as_ref().is_some_and(|cached| cached.is_over);
+        let is_over = self
+            .certainty
+            .as_ref()
+            .is_some_and(|cached| cached.is_complete);
         let is_fresh = self.cache_key.is_some_and(|(old_entry, old_branch, then)| {
             (Some(old_entry), old_branch) == (entry, branch)
                 && (then == now || is_over && then < now)
@@ -119,7 +122,7 @@ impl State {
                 self.explanation_frozen_on_branch = Some(player.session.current_branch());
                 player.seek_time(time);
             }
-            Message::PlayFailureScenario(time, without) => {
+            Message::PlayFailureScenario(time, failed_members) => {
                 if player.why == WhyQuery::StatusLine {
                     player.why = self
                         .answer
@@ -129,7 +132,7 @@ impl State {
                 }
                 let origin = (player.session.current_branch(), self.asked_at);
                 self.scenario_origin.get_or_insert(origin);
-                play_failure_scenario(time, &without, player);
+                play_failure_scenario(time, &failed_members, player);
             }
             Message::ReturnToQueryTime => {
                 self.explanation_frozen_on_branch = None;
@@ -155,7 +158,7 @@ impl State {
             return;
         }
         if player.why == WhyQuery::StatusLine {
-            self.answer = narrator::answer_with(session, player.policy.entry_naming);
+            self.answer = narrator::answer_with_naming(session, player.policy.entry_naming);
             topic = self.answer.as_ref().and_then(|answer| answer.details);
         }
         let query = topic.map(|topic| (topic, branch));
@@ -177,9 +180,9 @@ impl State {
             let is_success = self
                 .explanation
                 .as_ref()
-                .is_some_and(|why| why.tone == OutcomeTone::Good);
+                .is_some_and(|explanation| explanation.tone == OutcomeTone::Good);
             self.answer = topic.filter(|_| is_success).and_then(|it| {
-                narrator::answer_for_commit_with(session, it, player.policy.entry_naming)
+                narrator::answer_for_commit(session, it, player.policy.entry_naming)
                     .or_else(|| narrator::answer_for_missing_key(session, it))
             });
             let no_op = topic.and_then(|it| narrator::answer_for_no_op(session, it));
@@ -198,8 +201,11 @@ impl State {
     /// Returns whether the explanation for `topic` can no longer change as the simulation continues.
     fn is_explanation_final(&self, topic: Topic, session: &Session) -> bool {
         let certainty = self.queried_entry_certainty.certainty.as_ref();
-        let is_over = certainty.is_some_and(|certainty| certainty.is_over);
-        let tone = self.explanation.as_ref().map(|why| why.tone);
+        let is_over = certainty.is_some_and(|certainty| certainty.is_complete);
+        let tone = self
+            .explanation
+            .as_ref()
+            .map(|explanation| explanation.tone);
         match topic {
             Topic::Entry(..) => is_over && tone == Some(OutcomeTone::Good),
             Topic::Operation(id) => session.summary().request(id).is_some_and(|request| {
@@ -238,8 +244,8 @@ fn is_being_retried(id: OperationId, session: &Session) -> bool {
 }
 
 /// Plays a failure scenario on a new branch: all members lose power at `time`, and those in `without` never restart.
-fn play_failure_scenario(time: SimTime, without: &[NodeId], player: &mut Player) {
-    let mut actions = scenario_actions(player.session.world(), without).into_iter();
+fn play_failure_scenario(time: SimTime, failed_members: &[NodeId], player: &mut Player) {
+    let mut actions = scenario_actions(player.session.world(), failed_members).into_iter();
     if let Some(forbidden) = actions.find(|action| !player.permissions.permits_action(action)) {
         // Trying the action shows the user why it is not allowed.
         player.try_action(forbidden, ViewId::Stage);
@@ -256,15 +262,18 @@ fn play_failure_scenario(time: SimTime, without: &[NodeId], player: &mut Player)
     if player.session.is_live() {
         player.session.fork();
     }
-    for action in scenario_actions(player.session.world(), without) {
+    for action in scenario_actions(player.session.world(), failed_members) {
         // Ignore errors from actions that repair something that isn't broken.
         let _ = player.session.act(action);
     }
-    player.status = Some(match without {
+    player.status = Some(match failed_members {
         [] => tr!("certain.watched-all").to_owned(),
         _ => {
             let names = player.scene().names();
-            tr!("certain.watched", members = names.comma_separated(without))
+            tr!(
+                "certain.watched",
+                members = names.comma_separated(failed_members)
+            )
         }
     });
     player.playback.is_playing = true;

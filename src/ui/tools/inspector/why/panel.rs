@@ -54,7 +54,7 @@ fn view_explanation(state: &State, names: &Names) -> Html {
     let chain = state
         .explanation
         .as_ref()
-        .map(|why| view_chain(state, why, names));
+        .map(|explanation| view_causal_chain(state, explanation, names));
     let (summary, chain) = match &state.answer {
         Some(answer) => (Some(answer::view(answer, names)), chain),
         None => (chain, None),
@@ -70,7 +70,7 @@ fn view_explanation(state: &State, names: &Names) -> Html {
         && state
             .explanation
             .as_ref()
-            .is_some_and(|why| why.tone == OutcomeTone::Good);
+            .is_some_and(|explanation| explanation.tone == OutcomeTone::Good);
     let details_label = match certainty {
         Some(_) => Some(tr!("answer.details-durability")),
         None => chain.is_some().then(|| tr!("answer.details")),
@@ -103,7 +103,7 @@ fn view_explanation(state: &State, names: &Names) -> Html {
                     {certainty_chart::view_event_list(entry, names)}
                 }
                 if is_committed {
-                    if let Some(rule) = state.explanation.as_ref().and_then(|why| why.rule.as_ref()) { <div class="sect">{view_rule(rule)}</div> }
+                    if let Some(rule) = state.explanation.as_ref().and_then(|explanation| explanation.rule.as_ref()) { <div class="sect">{view_rule(rule)}</div> }
                 } else {
                     {chain}
                 }
@@ -112,19 +112,19 @@ fn view_explanation(state: &State, names: &Names) -> Html {
     }
 }
 
-fn view_chain(state: &State, why: &Explanation, names: &Names) -> Html {
-    let tone = match why.tone {
+fn view_causal_chain(state: &State, explanation: &Explanation, names: &Names) -> Html {
+    let tone = match explanation.tone {
         OutcomeTone::Good => "good",
-        OutcomeTone::Open => "open",
+        OutcomeTone::Pending => "open",
         OutcomeTone::Bad => "bad",
     };
-    let reasons = why.chain.iter();
+    let reasons = explanation.reasons.iter();
     let reasons = reasons.map(|reason| view_reason(reason, state.current_position, names));
     html! {
         <div class="sect" data-tone={tone}>
-            <h2 class="why-question" data-testid={state.answer.is_none().then_some("why-question")}>{view_spans(&why.question, names)}</h2>
+            <h2 class="why-question" data-testid={state.answer.is_none().then_some("why-question")}>{view_spans(&explanation.question, names)}</h2>
             <ol class="why-chain">{for reasons}</ol>
-            if let Some(rule) = &why.rule { {view_rule(rule)} }
+            if let Some(rule) = &explanation.rule { {view_rule(rule)} }
         </div>
     }
 }
@@ -133,7 +133,7 @@ fn view_reason(reason: &Reason, now: Position, names: &Names) -> Html {
     let is_current = reason.at.is_some_and(|at| at.step == now.step);
     html! {
         <li aria-current={is_current.then_some("step")}>
-            <span>{view_spans(&reason.sentence, names)}</span>
+            <span>{view_spans(&reason.text, names)}</span>
             <span class="why-links">
                 if let Some(at) = reason.at { {view_time_link(at)} }
                 if let Some(topic) = reason.topic {
@@ -160,8 +160,8 @@ fn view_rule(rule: &RuleView) -> Html {
         <div class="why-rule" data-testid="why-rule">
             <p>{rule.description}</p>
             <p class="faint">{tr!("why.page.rule", section = rule.section, property = rule.property)}</p>
-            if let Some(without) = rule.off {
-                <p class="warn">{"⚠ "}{tr!("why.page.rule-off", without = without)}</p>
+            if let Some(consequence) = rule.consequence_if_disabled {
+                <p class="warn">{"⚠ "}{tr!("why.page.rule-off", without = consequence)}</p>
             }
         </div>
     }

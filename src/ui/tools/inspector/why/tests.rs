@@ -28,7 +28,7 @@ fn explanation_is_frozen_while_following_its_links() {
     let (mut state, mut player, topic) = query_latest_entry();
     let position = player.session.position();
     let answer = state.explanation.clone().unwrap();
-    let called = answer.chain[0].at.unwrap();
+    let called = answer.reasons[0].at.unwrap();
     send(&mut state, Message::SeekPosition(called), &mut player);
     assert_eq!(player.session.position(), called);
     assert_eq!(state.explanation.as_ref(), Some(&answer));
@@ -47,7 +47,7 @@ fn explanation_is_frozen_while_following_its_links() {
 #[test]
 fn acting_in_past_recomputes_explanation_for_new_branch() {
     let (mut state, mut player, _) = query_latest_entry();
-    let called = state.explanation.as_ref().unwrap().chain[0].at.unwrap();
+    let called = state.explanation.as_ref().unwrap().reasons[0].at.unwrap();
     send(&mut state, Message::SeekPosition(called), &mut player);
     let member = NodeId(1);
     assert!(player.try_action(Action::Crash { member }, ViewId::Stage));
@@ -94,7 +94,7 @@ fn scenario_forks_branch_with_power_failure_and_lost_members() {
     advance(&mut player, 2_000_000);
     state.refresh(&player);
     let lost = state.queried_entry_certainty.certainty.clone().unwrap();
-    assert_eq!(lost.verdict, quorum_view::certainty::CertaintyStatus::Gone);
+    assert_eq!(lost.status, quorum_view::certainty::CertaintyStatus::Lost);
     send(&mut state, Message::ReturnToQueryTime, &mut player);
     assert_eq!(player.session.current_branch(), main);
     let restored = state.queried_entry_certainty.certainty;

@@ -50,10 +50,10 @@ impl Legend {
     pub fn view(&self) -> Html {
         let lines = self.lines.iter().enumerate();
         lines
-            .map(|(at, line)| {
+            .map(|(index, line)| {
                 view_text(
                     "",
-                    (10.0, (at as f64 + 0.6) * LINE_HEIGHT),
+                    (10.0, (index as f64 + 0.6) * LINE_HEIGHT),
                     None,
                     line.clone(),
                 )

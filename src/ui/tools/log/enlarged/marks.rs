@@ -7,8 +7,8 @@ use quorum_raft::Index;
 use quorum_view::logs_view::{Layout, Row};
 use yew::prelude::*;
 
-pub fn view_marks(row: &Row, layout: &Layout) -> Html {
-    let compared = row.compared.iter().filter_map(|(index, is_ok)| {
+pub fn view_markers(row: &Row, layout: &Layout) -> Html {
+    let compared = row.compared_entries.iter().filter_map(|(index, is_ok)| {
         Some(view_comparison(
             position(row, *index)?,
             *index,
@@ -21,7 +21,7 @@ pub fn view_marks(row: &Row, layout: &Layout) -> Html {
     html! {
         <>
             {view_progress(row, layout)}
-            {for replacing.map(|(at, cell)| view_small_entry(at, cell.entry.term, layout))}
+            {for replacing.map(|(cell_index, cell)| view_small_entry(cell_index, cell.entry.term, layout))}
             {for compared}
         </>
     }
@@ -35,7 +35,7 @@ fn view_progress(row: &Row, layout: &Layout) -> Option<Html> {
     let (matched, next) = row.progress?;
     let (top, height) = (
         layout.cell_top + layout.cell_height + 1.0,
-        layout.marks_height - 2.0,
+        layout.progress_markers_height - 2.0,
     );
     let x = layout.column_centre(position(row, next)?);
     let triangle = |class, x: f64| {
@@ -50,13 +50,13 @@ fn view_progress(row: &Row, layout: &Layout) -> Option<Html> {
             ]],
         )
     };
-    let bar = position(row, matched).map(|at| {
-        let part = if row.cells[at].column.last == matched.0 {
+    let bar = position(row, matched).map(|cell_index| {
+        let part = if row.cells[cell_index].column.last == matched.0 {
             1.0
         } else {
             0.5
         };
-        let width = at as f64 * layout.column_width + part * layout.cell_width;
+        let width = cell_index as f64 * layout.column_width + part * layout.cell_width;
         view_rect(
             "match-index",
             (layout.cells_left, top + 0.25 * height),
@@ -64,12 +64,12 @@ fn view_progress(row: &Row, layout: &Layout) -> Option<Html> {
             0.0,
         )
     });
-    let retreat = row.previous_next.and_then(|index| position(row, index)).map(|at| {
-        let (from, to, y) = (layout.column_centre(at), x + height, top + 0.6 * height);
+    let previous_next_marker = row.previous_next_index.and_then(|index| position(row, index)).map(|cell_index| {
+        let (from, to, y) = (layout.column_centre(cell_index), x + height, top + 0.6 * height);
         html! { <>{view_lines("retreat", &[&[(from, y), (to, y)], &[(to + 5.0, y - 3.0), (to, y), (to + 5.0, y + 3.0)]])}{triangle("previous-next", from)}</> }
     });
     Some(
-        html! { <g data-match={matched.to_string()} data-next={next.to_string()}>{bar}{retreat}{triangle("next-index", x)}</g> },
+        html! { <g data-match={matched.to_string()} data-next={next.to_string()}>{bar}{previous_next_marker}{triangle("next-index", x)}</g> },
     )
 }
 

@@ -271,14 +271,14 @@ impl Drawing<'_> {
                 name: name.clone(),
                 abbreviations: abbreviations.clone(),
                 role: member.role,
-                role_name: member.note,
+                role_name: member.status_label,
                 is_learner: member.learner,
                 term: member.term,
                 timer: member
                     .timer
                     .filter(|_| !hears_leader && (self.is_moving || !self.is_still)),
                 has_power_button: !self.is_still && player.permits(Permission::Crash),
-                is_open: self.open_member == Some(member.id),
+                is_card_open: self.open_member == Some(member.id),
                 is_last_selected: player.selected_member() == member.id,
                 is_highlighted: player.highlights().has_member(member.id),
                 highlighted_entries: highlighted.clone(),

@@ -1,7 +1,7 @@
 //! One member's row in the *Logs* view: its power button, name, cells and note.
 
 use super::cell::{view_cell, view_snapshot};
-use super::marks::view_marks;
+use super::marks::view_markers;
 use super::{view_lines, view_rect, view_text};
 use crate::ui::components::{
     election_timer_arc, leader_crown, member_shape, on_activation_key, on_click, role_attribute,
@@ -36,7 +36,7 @@ pub struct RowProps {
     pub timer: Option<TimerView>,
     pub has_power_button: bool,
     /// Whether the member's card is open.
-    pub is_open: bool,
+    pub is_card_open: bool,
     pub is_last_selected: bool,
     pub is_highlighted: bool,
     /// The entries that a lesson or an answer refers to. A term of `None` matches any term.
@@ -65,7 +65,7 @@ impl Memo for RowProps {
                 <g aria-hidden="true">{self.view_background()}{view_snapshot(&row.cells, layout)}</g>
                 <g role="rowheader" style={term_style(self.term)}>{self.view_power_button()}{self.view_name()}</g>
                 <g>{for cells}</g>
-                <g class="row-marks" aria-hidden="true">{view_marks(row, layout)}</g>
+                <g class="row-marks" aria-hidden="true">{view_markers(row, layout)}</g>
                 if let Some(note) = &row.note { <g role="gridcell">{self.view_note(note)}</g> }
             </g>
         }
@@ -154,7 +154,7 @@ impl RowProps {
         html! {
             <>
                 <g class="member" role="button" tabindex="0" data-member={self.row.member.to_string()} data-role={role_attribute(self.role)} aria-label={label}
-                    aria-pressed={self.is_open.to_string()} data-last-selected={self.is_last_selected.then_some("true")} data-spoken={self.is_highlighted.then_some("true")}
+                    aria-pressed={self.is_card_open.to_string()} data-last-selected={self.is_last_selected.then_some("true")} data-spoken={self.is_highlighted.then_some("true")}
                     onclick={on_click(Navigation::Select(target, false))} onkeydown={on_activation_key(Navigation::Select(target, true), true)}>
                     {view_rect("target", (x - 3.0, y - 1.5 * size + 7.5), (layout.lane_x - x - 5.0, 3.0 * size - 15.0), 4.0)}
                 </g>
@@ -200,11 +200,11 @@ impl RowProps {
             _ => return html! { <title>{full}</title> },
         };
         let select = |by_keyboard| {
-            note.flight
+            note.message_id
                 .map(|id| Navigation::Select(CommandTarget::Message(id), by_keyboard))
         };
         html! {
-            <g class="row-note" data-ok={note.is_ok.map(|it| it.to_string())} role={note.flight.map(|_| "button")} tabindex={note.flight.map(|_| "0")}
+            <g class="row-note" data-ok={note.is_ok.map(|it| it.to_string())} role={note.message_id.map(|_| "button")} tabindex={note.message_id.map(|_| "0")}
                 onclick={select(false).map(on_click)} onkeydown={select(true).map(|it| on_activation_key(it, true))}>{lines}</g>
         }
     }

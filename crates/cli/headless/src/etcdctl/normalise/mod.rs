@@ -6,7 +6,7 @@ mod table;
 
 use super::session::{CommandRecord, TranscriptItem};
 use quorum_cluster::EtcdVersion;
-use quorum_etcdctl::{CommandLineInfo, HINT_PREFIX, inspect_command_line_for};
+use quorum_etcdctl::{CommandLineInfo, HINT_PREFIX, inspect_command_line};
 use regex_lite::{Captures, Regex};
 use std::collections::BTreeMap;
 
@@ -129,8 +129,7 @@ impl Normaliser {
         if let Some(version) = entry.command.trim().strip_prefix("export ETCDCTL_API=") {
             self.api_version = version.trim_matches(['"', '\'']).to_owned();
         }
-        let command =
-            inspect_command_line_for(self.etcd_version, &entry.command, &self.api_version);
+        let command = inspect_command_line(self.etcd_version, &entry.command, &self.api_version);
         let api = command.api.as_ref().unwrap_or(&self.api_version).clone();
         let is_log_line = |line: &str| line.starts_with(r#"{"level":""#);
         entry.stderr.retain(|line| !is_log_line(line));

@@ -37,13 +37,13 @@ const OPTIONS: OptionSpec = flags_only(
 
 /// Starts `jq [OPTIONS] [FILTER [FILE…]]`.
 pub fn start(words: &[String]) -> Result<FilterProcess, StartError> {
-    let usage_error = |why| (EXIT_USAGE, why);
+    let usage_error = |message| (EXIT_USAGE, message);
     let mut variables = Vec::new();
     let words = take_variables(words, &mut variables).map_err(usage_error)?;
     let options = OPTIONS.parse("jq", &words).map_err(usage_error)?;
     let (code, files) = options.operands.split_first().unwrap_or((&".", &[]));
     let program = Program::compile(code, &variables);
-    let program = program.map_err(|why| (EXIT_COMPILE_ERROR, error_line(&why)))?;
+    let program = program.map_err(|message| (EXIT_COMPILE_ERROR, error_line(&message)))?;
     let indent = if options.has('\t') { "\t" } else { "  " };
     let jq = Command {
         program,
@@ -83,7 +83,8 @@ fn take_variables(
         };
         let value = match word.as_str() {
             "--arg" => text.clone().into(),
-            _ => parse_json(text).map_err(|why| format!("jq: {word} {name}: not JSON: {why}"))?,
+            _ => parse_json(text)
+                .map_err(|message| format!("jq: {word} {name}: not JSON: {message}"))?,
         };
         variables.push((format!("${name}"), value));
     }
@@ -231,15 +232,15 @@ impl Filter for Command {
             self.process_inputs(out);
         }
         if !self.unparsed.is_empty() {
-            let why = "cannot parse the input; use etcdctl -w json to get JSON";
-            self.errors.push(error_line(why));
+            let message = "cannot parse the input; use etcdctl -w json to get JSON";
+            self.errors.push(error_line(message));
             self.code = EXIT_INVALID_INPUT;
         }
     }
 
     fn exit_status(&self) -> ExitCodeAndError {
-        let why = (!self.errors.is_empty()).then(|| self.errors.join("\n"));
-        (self.code, why)
+        let message = (!self.errors.is_empty()).then(|| self.errors.join("\n"));
+        (self.code, message)
     }
 }
 

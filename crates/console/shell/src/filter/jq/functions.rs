@@ -28,11 +28,11 @@ macro_rules! native {
 #[rustfmt::skip]
 pub(super) fn natives() -> Vec<Fun<Jq>> {
     vec![
-        native!("+", |limits, _, left, right| operate(limits, left, Math::Add, right)),
-        native!("-", |limits, _, left, right| operate(limits, left, Math::Sub, right)),
-        native!("*", |limits, _, left, right| operate(limits, left, Math::Mul, right)),
-        native!("/", |limits, _, left, right| operate(limits, left, Math::Div, right)),
-        native!("%", |limits, _, left, right| operate(limits, left, Math::Rem, right)),
+        native!("+", |limits, _, left, right| apply_operator(limits, left, Math::Add, right)),
+        native!("-", |limits, _, left, right| apply_operator(limits, left, Math::Sub, right)),
+        native!("*", |limits, _, left, right| apply_operator(limits, left, Math::Mul, right)),
+        native!("/", |limits, _, left, right| apply_operator(limits, left, Math::Div, right)),
+        native!("%", |limits, _, left, right| apply_operator(limits, left, Math::Rem, right)),
         native!("!compare", |limits, _, left, right| compare(limits, &left, &right)),
         native!("!key", |_, key| object_key(key)),
         native!("_sum", |limits, items| sum(limits, items)),
@@ -42,15 +42,15 @@ pub(super) fn natives() -> Vec<Fun<Jq>> {
         }),
         native!("_type", |_, value| Ok(type_name(&value).to_owned().into())),
         native!("fromjson", |_, text| {
-            parse_json(&as_text(&text)?).map_err(|why| error(format!("{why} (while parsing {text})")))
+            parse_json(&as_text(&text)?).map_err(|reason| error(format!("{reason} (while parsing {text})")))
         }),
         native!("sqrt", |_, value| Ok(number(float(&value)?.sqrt()))),
         native!("pow", |_, _, exponent, base| power(float(&base)?, float(&exponent)?)),
         native!("encode_base64", |_, text| Ok(Base64::encode_string(as_text(&text)?.as_bytes()).into())),
         native!("decode_base64", |_, text| decode_base64(&text)),
-        native!("matches", |limits, text, flags, regex| search(limits, &text, &regex, &flags, Keep::Matches)),
-        native!("split_", |limits, text, flags, regex| search(limits, &text, &regex, &flags, Keep::Gaps)),
-        native!("split_matches", |limits, text, flags, regex| search(limits, &text, &regex, &flags, Keep::Both)),
+        native!("matches", |limits, text, flags, regex| search(limits, &text, &regex, &flags, SearchOutput::Matches)),
+        native!("split_", |limits, text, flags, regex| search(limits, &text, &regex, &flags, SearchOutput::Gaps)),
+        native!("split_matches", |limits, text, flags, regex| search(limits, &text, &regex, &flags, SearchOutput::Both)),
         ("inputs", v(0), Native::new(|cv| {
             let inputs = cv.0.data().inputs;
             Box::new(std::iter::from_fn(|| inputs.borrow_mut().pop_front().map(Ok)))
@@ -58,7 +58,7 @@ pub(super) fn natives() -> Vec<Fun<Jq>> {
     ]
 }
 
-fn operate(limits: &Limits, left: Val, operator: Math, right: Val) -> Checked<Val> {
+fn apply_operator(limits: &Limits, left: Val, operator: Math, right: Val) -> Checked<Val> {
     limits.measure(&left)?;
     limits.measure(&right)?;
     calculate(limits, left, operator, right)
@@ -108,14 +108,20 @@ fn decode_base64(text: &Val) -> Checked<Val> {
 
 /// The parts of a string that a regex search returns.
 #[derive(PartialEq)]
-enum Keep {
+enum SearchOutput {
     Matches,
     Gaps,
     Both,
 }
 
 /// Searches with the regex engine that `grep` uses. Returns each match as an array of its groups, as `jaq-std` expects.
-fn search(limits: &Limits, text: &Val, regex: &Val, flags: &Val, keep: Keep) -> Checked<Val> {
+fn search(
+    limits: &Limits,
+    text: &Val,
+    regex: &Val,
+    flags: &Val,
+    keep: SearchOutput,
+) -> Checked<Val> {
     let (text, pattern) = (as_text(text)?, as_text(regex)?);
     let flags = match flags {
         Val::Null => "".into(),
@@ -131,7 +137,11 @@ fn search(limits: &Limits, text: &Val, regex: &Val, flags: &Val, keep: Keep) -> 
         .ignore_whitespace(flags.contains('x'))
         .size_limit(50_000)
         .build()
-        .map_err(|why| error(format!("this console cannot use the regex {regex}: {why}")))?;
+        .map_err(|reason| {
+            error(format!(
+                "this console cannot use the regex {regex}: {reason}"
+            ))
+        })?;
 
     let string = |text: &str| Val::from(text.to_owned());
     let group = |(position, (found, name)): (usize, (Option<Match>, Option<&str>))| {
@@ -154,10 +164,10 @@ fn search(limits: &Limits, text: &Val, regex: &Val, flags: &Val, keep: Keep) -> 
         let Some(whole) = (groups.get(0)).filter(|whole| !(skips_empty && whole.is_empty())) else {
             continue;
         };
-        if keep != Keep::Matches {
+        if keep != SearchOutput::Matches {
             parts.push(string(&text[end..whole.start()]));
         }
-        if keep != Keep::Gaps {
+        if keep != SearchOutput::Gaps {
             let named = groups.iter().zip(regex.capture_names());
             parts.push(named.enumerate().map(group).collect());
         }
@@ -166,7 +176,7 @@ fn search(limits: &Limits, text: &Val, regex: &Val, flags: &Val, keep: Keep) -> 
             break;
         }
     }
-    if keep != Keep::Matches {
+    if keep != SearchOutput::Matches {
         parts.push(string(&text[end..]));
     }
     Ok(parts.into_iter().collect())

@@ -33,7 +33,7 @@ fn cannot_index(container: &Val, key: &Val) -> jaq_core::Exn<'static, Val> {
 }
 
 /// Converts a negative array index, so that it stays valid while later elements are deleted.
-fn from_start(container: &Val, key: Val) -> Val {
+fn normalize_index(container: &Val, key: Val) -> Val {
     match (container, jaq_std::ValT::as_isize(&key)) {
         (Val::Arr(items), Some(at @ ..0)) => {
             (items.len().checked_add_signed(at)).map_or(key, Val::from)
@@ -160,7 +160,7 @@ pub(super) fn natives() -> [Fun<Jq>; 4] {
         box_once(index(cv.0.data().limits, cv.1, &key))
     });
     let by_key = by_key.with_paths(|(mut context, (value, path))| {
-        let key = from_start(&value, context.pop_var());
+        let key = normalize_index(&value, context.pop_var());
         let found = index(context.data().limits, value, &key);
         box_once(found.map(|found| (found, path.cons(key))))
     });

@@ -86,7 +86,7 @@ pub(super) fn parse_json(text: &str) -> serde_json::Result<Val> {
 
 /// Applies an arithmetic operator.
 pub(super) fn calculate(limits: &Limits, left: Val, operator: Math, right: Val) -> Checked<Val> {
-    let fail = |why: &str| {
+    let fail = |message: &str| {
         let verb = match operator {
             Math::Add => "added",
             Math::Sub => "subtracted",
@@ -94,7 +94,9 @@ pub(super) fn calculate(limits: &Limits, left: Val, operator: Math, right: Val) 
             Math::Div | Math::Rem => "divided",
         };
         let (left, right) = (describe(&left), describe(&right));
-        Err(error(format!("{left} and {right} cannot be {verb}{why}")))
+        Err(error(format!(
+            "{left} and {right} cannot be {verb}{message}"
+        )))
     };
     const BY_ZERO: &str = " because the divisor is zero";
     let repeat = |text: &[u8], count: f64| {

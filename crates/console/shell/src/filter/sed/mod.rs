@@ -89,7 +89,7 @@ struct Sed {
 impl Address {
     fn matches(&self, line: &str, number: usize, last: bool) -> bool {
         match self {
-            Address::Line(wanted) => *wanted == number,
+            Address::Line(address_line) => *address_line == number,
             Address::LastLine => last,
             Address::Pattern(pattern) => pattern.is_match(line),
             Address::Offset(_) => false,

@@ -102,7 +102,7 @@ struct Parser<'a> {
 
 impl Parser<'_> {
     /// Returns an error message with the current position, in GNU sed's format.
-    fn error(&self, why: &str) -> String {
+    fn error(&self, message: &str) -> String {
         let (mut number, mut position) = (1, self.script_len - self.rest.len());
         for expression in self.expressions {
             if position <= expression.len() {
@@ -110,7 +110,7 @@ impl Parser<'_> {
             }
             (number, position) = (number + 1, position - expression.len() - 1);
         }
-        format!("sed: -e expression #{number}, char {position}: {why}")
+        format!("sed: -e expression #{number}, char {position}: {message}")
     }
 
     fn next_char(&mut self) -> Option<char> {
@@ -200,8 +200,8 @@ impl Parser<'_> {
 
     fn compile(&self, regex: &str, ignore_case: bool) -> Result<Regex, String> {
         if regex.is_empty() {
-            let why = "sed: this console supports an empty regular expression only as in /PATTERN/s//TEXT/";
-            return Err(why.to_owned());
+            let message = "sed: this console supports an empty regular expression only as in /PATTERN/s//TEXT/";
+            return Err(message.to_owned());
         }
         compile_regex("sed", regex, self.syntax, ignore_case, false)
     }
@@ -299,7 +299,8 @@ impl Parser<'_> {
             let regex = self.take_until(end, true)?;
             Some((regex, self.take_until(end, false)?))
         });
-        let (regex, by) = parts.ok_or_else(|| self.error("unterminated `s' command"))?;
+        let (regex, replacement_text) =
+            parts.ok_or_else(|| self.error("unterminated `s' command"))?;
         let (mut from, mut is_global, mut prints, mut ignore_case) = (1, false, false, false);
         while !self.is_at_end_of_command() {
             if let Some(number) = self.parse_number() {
@@ -322,7 +323,7 @@ impl Parser<'_> {
             _ => self.compile(&regex, ignore_case)?,
         };
         Ok(Substitution {
-            replacement: self.translate_replacement(&by, pattern.captures_len())?,
+            replacement: self.translate_replacement(&replacement_text, pattern.captures_len())?,
             pattern,
             first_occurrence: from,
             is_global,
@@ -340,8 +341,8 @@ impl Parser<'_> {
                 ('$', _) | (_, Some('$')) => template += "$$",
                 (_, Some(digit)) if let Some(group) = digit.to_digit(10) => {
                     if group as usize >= groups {
-                        let why = format!("invalid reference \\{group} on `s' command's RHS");
-                        return Err(self.error(&why));
+                        let message = format!("invalid reference \\{group} on `s' command's RHS");
+                        return Err(self.error(&message));
                     }
                     template += &format!("${{{group}}}");
                 }

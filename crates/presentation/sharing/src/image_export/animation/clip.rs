@@ -1,6 +1,6 @@
 //! The range of a run to export, and the frames of its animation. Both are computed in slices, since a run can be long.
 
-use super::marks::{ActionMark, action_marks};
+use super::marks::{ActionMarker, action_markers};
 use super::pacer::{
     AnimationFrame, Caption, LAST_FRAME_MS, MAX_DURATION_MS, Pacer, PacerGoal, READING_MS,
 };
@@ -49,17 +49,21 @@ impl CaptionedScript {
     }
 
     /// Returns the captions of a code block whose run is on `branch`.
-    pub fn of_block(outline: &CaptionedTimeline, branch: BranchId) -> CaptionedScript {
-        let steps = outline.timeline.steps.iter().zip(&outline.captions);
+    pub fn of_block(captioned_timeline: &CaptionedTimeline, branch: BranchId) -> CaptionedScript {
+        let steps = captioned_timeline
+            .timeline
+            .steps
+            .iter()
+            .zip(&captioned_timeline.captions);
         let captions = steps.enumerate().map(|(index, (step, text))| Caption {
             step: Some((
-                outline.end_of(index),
-                outline.view_of(index).unwrap_or_default(),
+                captioned_timeline.end_of(index),
+                captioned_timeline.view_of(index).unwrap_or_default(),
             )),
             ..Caption::new(step.start, text)
         });
-        CaptionedScript::new(captions.collect(), branch, outline.timeline.end)
-            .with_title(&outline.title)
+        CaptionedScript::new(captions.collect(), branch, captioned_timeline.timeline.end)
+            .with_title(&captioned_timeline.title)
     }
 
     #[must_use]
@@ -71,10 +75,10 @@ impl CaptionedScript {
     }
 
     /// Returns whether the current branch of `session` is the script's run, without any action of the user's.
-    pub fn is_untouched(&self, session: &Session) -> bool {
+    pub fn is_unmodified_run(&self, session: &Session) -> bool {
         self.branch == session.current_branch()
             && self
-                .first_own_action(session, &user_actions(session))
+                .first_user_action(session, &user_actions(session))
                 .is_none()
     }
 
@@ -87,7 +91,7 @@ impl CaptionedScript {
     }
 
     /// Returns the index of the first action that isn't the script's. One after its end doesn't fork a branch.
-    fn first_own_action(&self, session: &Session, actions: &[RecordedAction]) -> Option<usize> {
+    fn first_user_action(&self, session: &Session, actions: &[RecordedAction]) -> Option<usize> {
         let mut live = session.clone();
         live.go_live();
         let left_at = position_on_branch(&live, self.branch).min(self.end);
@@ -95,7 +99,7 @@ impl CaptionedScript {
     }
 }
 
-enum Job {
+enum PlanningJob {
     FindOutcome,
     /// Plans from the start of the range, and moves the end if the animation is too long.
     KeepStart,
@@ -114,14 +118,14 @@ pub struct Clip {
     /// The default start, which can lie between two steps of one moment.
     start: Position,
     /// The default end.
-    outcome: SimTime,
+    outcome_time: SimTime,
     range: TimeRange,
     track: EventTrack,
-    marks: Vec<ActionMark>,
+    markers: Vec<ActionMarker>,
     frames: Rc<[AnimationFrame]>,
     is_shortened: bool,
     has_log: bool,
-    job: Option<(Job, Pacer)>,
+    job: Option<(PlanningJob, Pacer)>,
 }
 
 impl Clip {
@@ -131,9 +135,9 @@ impl Clip {
         let mut actions = user_actions(session);
         let own_start = script
             .as_ref()
-            .and_then(|it| it.first_own_action(session, &actions));
+            .and_then(|it| it.first_user_action(session, &actions));
         actions.drain(..own_start.unwrap_or(0));
-        let script = script.filter(|it| it.is_untouched(session));
+        let script = script.filter(|it| it.is_unmodified_run(session));
         let title = script.as_ref().map_or("", |it| &it.title).into();
         let heartbeat_steps = script.as_ref().map(|it| it.heartbeat_steps.clone());
         let (captions, script_end) = script.map(|it| (it.captions, it.end.time)).unzip();
@@ -153,13 +157,13 @@ impl Clip {
             heartbeat_steps: heartbeat_steps.unwrap_or_default(),
             actions,
             start,
-            outcome: start.time,
+            outcome_time: start.time,
             range: TimeRange {
                 from: start.time,
                 to: start.time,
             },
             track: EventTrack::default(),
-            marks: Vec::new(),
+            markers: Vec::new(),
             frames: Rc::new([]),
             is_shortened: false,
             has_log: true,
@@ -168,7 +172,7 @@ impl Clip {
         match (script_end, last_action) {
             (None, Some(at)) => {
                 let pacer = clip.pacer(at, at.time.after(MAX_OUTCOME_US), PacerGoal::Outcome);
-                clip.job = Some((Job::FindOutcome, pacer));
+                clip.job = Some((PlanningJob::FindOutcome, pacer));
             }
             _ => clip.set_outcome(script_end.unwrap_or(session.end().time)),
         }
@@ -196,7 +200,7 @@ impl Clip {
 
     /// Returns whether anything happens in the run, apart from its setup.
     pub fn has_actions(&self) -> bool {
-        !self.actions.is_empty() || !self.captions.is_empty() && self.outcome > self.start.time
+        !self.actions.is_empty() || !self.captions.is_empty() && self.outcome_time > self.start.time
     }
 
     /// Returns the scale for the range's handles.
@@ -204,13 +208,13 @@ impl Clip {
         &self.track
     }
 
-    pub fn marks(&self) -> &[ActionMark] {
-        &self.marks
+    pub fn markers(&self) -> &[ActionMarker] {
+        &self.markers
     }
 
     /// Returns the chosen range, or `None` until the outcome is known.
     pub fn range(&self) -> Option<TimeRange> {
-        (!matches!(self.job, Some((Job::FindOutcome, _)))).then_some(self.range)
+        (!matches!(self.job, Some((PlanningJob::FindOutcome, _)))).then_some(self.range)
     }
 
     /// Returns the part of [`Clip::range`] that the animation covers.
@@ -249,7 +253,12 @@ impl Clip {
     }
 
     /// Moves one end of `range` to a place on the track, and returns the result. Handles snap to the default start.
-    pub fn moved(&self, range: TimeRange, handle: RangeHandle, percent: f64) -> TimeRange {
+    pub fn range_with_handle_at(
+        &self,
+        range: TimeRange,
+        handle: RangeHandle,
+        percent: f64,
+    ) -> TimeRange {
         let is_at_start = (percent - self.track.percent_at(self.start.time)).abs() < SNAP_PERCENT;
         let time = if is_at_start {
             self.start.time
@@ -278,11 +287,11 @@ impl Clip {
             RangeHandle::Start => {
                 let start = self.position_at(range.from);
                 (
-                    Job::KeepStart,
+                    PlanningJob::KeepStart,
                     self.pacer(start, range.to, PacerGoal::EndOrMaxDuration),
                 )
             }
-            RangeHandle::End => self.look_back(INITIAL_LOOK_BACK),
+            RangeHandle::End => self.look_back_job(INITIAL_LOOK_BACK),
         });
     }
 
@@ -296,7 +305,7 @@ impl Clip {
             if !pacer.advance()
                 && let Some((job, pacer)) = self.job.take()
             {
-                self.complete(job, pacer);
+                self.complete_job(job, pacer);
             }
             if should_yield() {
                 return;
@@ -304,17 +313,19 @@ impl Clip {
         }
     }
 
-    fn complete(&mut self, job: Job, pacer: Pacer) {
+    fn complete_job(&mut self, job: PlanningJob, pacer: Pacer) {
         let mut frames = pacer.frames;
         let planned = frames.len();
         match job {
-            Job::FindOutcome => return self.set_outcome(pacer.shown_until),
-            Job::KeepStart => drop_last_frames(&mut frames),
-            Job::KeepEnd(events) if events < usize::MAX && pacer.duration_ms <= MAX_DURATION_MS => {
-                self.job = Some(self.look_back(2 * events));
+            PlanningJob::FindOutcome => return self.set_outcome(pacer.shown_until),
+            PlanningJob::KeepStart => drop_last_frames(&mut frames),
+            PlanningJob::KeepEnd(events)
+                if events < usize::MAX && pacer.duration_ms <= MAX_DURATION_MS =>
+            {
+                self.job = Some(self.look_back_job(2 * events));
                 return;
             }
-            Job::KeepEnd(_) => drop_first_frames(&mut frames),
+            PlanningJob::KeepEnd(_) => drop_first_frames(&mut frames),
         }
         (self.is_shortened, self.frames) = (frames.len() < planned, frames.into());
     }
@@ -326,14 +337,14 @@ impl Clip {
             .advance(outcome.since(self.session.now()).max(1));
         let has_setup = !self.captions.is_empty() || setup_write_time(&self.session).is_some();
         self.track = EventTrack::after_setup(&self.session, has_setup.then_some(self.start));
-        self.marks = action_marks(&self.actions, &self.track);
-        self.outcome = outcome;
+        self.markers = action_markers(&self.actions, &self.track);
+        self.outcome_time = outcome;
         self.range.to = outcome.max(self.range.from);
         self.set_range(self.range, RangeHandle::End);
     }
 
     /// Returns the job that plans from so many events before the end of the range, or from its start if it has fewer.
-    fn look_back(&self, events: usize) -> (Job, Pacer) {
+    fn look_back_job(&self, events: usize) -> (PlanningJob, Pacer) {
         let TimeRange { from, to } = self.range;
         let requests = self.session.branch_operations().iter().map(|it| it.called);
         let markers = self
@@ -355,7 +366,7 @@ impl Clip {
             None => (usize::MAX, from),
         };
         (
-            Job::KeepEnd(events),
+            PlanningJob::KeepEnd(events),
             self.pacer(self.position_at(start), to, PacerGoal::End),
         )
     }

@@ -13,14 +13,14 @@ const CHAR_WIDTH_PERCENT: f64 = 2.2;
 const MAX_VALUE_COLUMNS: usize = 8;
 
 #[derive(Clone, PartialEq, Debug)]
-pub struct ActionMark {
+pub struct ActionMarker {
     pub percent: f64,
     /// The name of the action, or `None` if it has no room.
     pub label: Option<String>,
 }
 
-pub(super) fn action_marks(actions: &[RecordedAction], track: &EventTrack) -> Vec<ActionMark> {
-    let (mut marks, mut free_from) = (Vec::<ActionMark>::new(), 0.0);
+pub(super) fn action_markers(actions: &[RecordedAction], track: &EventTrack) -> Vec<ActionMarker> {
+    let (mut marks, mut free_from) = (Vec::<ActionMarker>::new(), 0.0);
     for recorded in actions {
         let percent = track.percent_at(recorded.time);
         if marks
@@ -39,7 +39,7 @@ pub(super) fn action_marks(actions: &[RecordedAction], track: &EventTrack) -> Ve
             }
             fits
         });
-        marks.push(ActionMark { percent, label });
+        marks.push(ActionMarker { percent, label });
     }
     marks
 }

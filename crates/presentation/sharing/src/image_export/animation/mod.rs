@@ -10,5 +10,5 @@ mod pacer;
 mod tests;
 
 pub use clip::{CaptionedScript, Clip, RangeHandle};
-pub use marks::ActionMark;
+pub use marks::ActionMarker;
 pub use pacer::{AnimationFrame, Caption, MAX_DURATION_MS, MessageMotion};

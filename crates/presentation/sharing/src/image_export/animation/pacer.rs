@@ -95,7 +95,7 @@ pub(super) struct Pacer {
     /// The sentences since the last action.
     known_sentences: Vec<SentenceId>,
     /// The time of the last new sentence.
-    news_at: SimTime,
+    last_new_sentence_at: SimTime,
     /// The part of [`MAX_WAIT_US`] that has been shown since then.
     waited_us: u64,
     /// The start of the current cut, or the end of the last jump within it.
@@ -131,7 +131,7 @@ impl Pacer {
             captions,
             heartbeat_steps,
             next_caption: earlier.saturating_sub(usize::from(is_mid_step)),
-            news_at: start.time,
+            last_new_sentence_at: start.time,
             waited_us: 0,
             quiet_since: start.time,
             until_frame_us: 0,
@@ -162,14 +162,14 @@ impl Pacer {
             self.scanner.jump(|session| session.seek_position(at));
             self.next_caption += 1;
             self.show_caption();
-        } else if is_quiet && let Some(at) = self.end_of_cut() {
+        } else if is_quiet && let Some(at) = self.skip_target_time() {
             self.scanner.jump(|session| session.seek(at));
             self.quiet_since = at;
         } else if !self.scanner.advance(self.end) {
             self.finish();
             return false;
         }
-        self.show_news(applied);
+        self.push_frame_if_changed(applied);
         self.show_due_captions();
         true
     }
@@ -224,7 +224,7 @@ impl Pacer {
     }
 
     /// Records a frame if the last step has brought something new. `applied` is [`applied_entries`] before it.
-    fn show_news(&mut self, applied: u64) {
+    fn push_frame_if_changed(&mut self, applied: u64) {
         let (session, sentence) = (self.scanner.session(), self.scanner.sentence());
         let world = session.world();
         let is_key_event = self.inputs.elects_or_commits_by(world);
@@ -242,7 +242,7 @@ impl Pacer {
             !self.known_sentences.contains(&sentence) && (is_action || !self.scanner.is_steady());
         if is_new {
             self.known_sentences.push(sentence);
-            (self.news_at, self.waited_us) = (session.now(), 0);
+            (self.last_new_sentence_at, self.waited_us) = (session.now(), 0);
         }
         if is_new || is_key_event || has_applied && self.speed().is_none() {
             self.show_playhead();
@@ -335,11 +335,12 @@ impl Pacer {
 
     fn has_followed_workload(&self) -> bool {
         let session = self.scanner.session();
-        is_under_steady_load(session) && self.shown_until.since(self.news_at) > WORKLOAD_OUTCOME_US
+        is_under_steady_load(session)
+            && self.shown_until.since(self.last_new_sentence_at) > WORKLOAD_OUTCOME_US
     }
 
     /// Returns a time shortly before the next action, caption, commit or election, unless that is imminent.
-    fn end_of_cut(&self) -> Option<SimTime> {
+    fn skip_target_time(&self) -> Option<SimTime> {
         let session = self.scanner.session();
         let summary = session.summary();
         let markers = if session.world().has_kubernetes() {

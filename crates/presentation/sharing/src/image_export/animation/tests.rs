@@ -151,7 +151,7 @@ fn write_plays_from_before_the_request_to_its_outcome_without_the_setup() {
             > 20
     );
     assert_eq!(
-        (clip.marks().len(), clip.marks()[0].label.as_deref()),
+        (clip.markers().len(), clip.markers()[0].label.as_deref()),
         (1, Some("write ann"))
     );
     assert_eq!(
@@ -279,7 +279,7 @@ fn time_between_the_requests_of_a_slow_workload_is_cut() {
     session.advance(4_000_000);
     let mut clip = clip_of(&session);
     clip.set_range(
-        clip.moved(clip.range().unwrap(), RangeHandle::End, 100.0),
+        clip.range_with_handle_at(clip.range().unwrap(), RangeHandle::End, 100.0),
         RangeHandle::End,
     );
     let clip = planned(clip);
@@ -310,7 +310,7 @@ fn track_leaves_out_the_playgrounds_setup_and_has_no_overlapping_labels() {
     let clip = clip_of(&long_run());
     assert_eq!(clip.track().percent_at(clip.range().unwrap().from), 0.0);
     let labelled: Vec<f64> = clip
-        .marks()
+        .markers()
         .iter()
         .filter(|it| it.label.is_some())
         .map(|it| it.percent)
@@ -329,7 +329,10 @@ fn handle_returns_to_the_exact_start_and_can_leave_it_in_one_step() {
     let clip = clip_of(&session);
     let range = clip.range().unwrap();
     let step = (2.0 * clip.track().percent_at(range.from)).round() / 2.0;
-    let from_at = |percent| clip.moved(range, RangeHandle::Start, percent).from;
+    let from_at = |percent| {
+        clip.range_with_handle_at(range, RangeHandle::Start, percent)
+            .from
+    };
     assert!(
         from_at(step - 0.5) < range.from
             && from_at(step) == range.from
@@ -362,19 +365,19 @@ fn long_run_starts_at_its_last_sixty_seconds() {
 #[test]
 fn handle_that_makes_the_range_too_long_pulls_the_other_one_along() {
     let mut clip = clip_of(&long_run());
-    let moved = clip.moved(clip.animated_range().unwrap(), RangeHandle::Start, 10.0);
+    let moved = clip.range_with_handle_at(clip.animated_range().unwrap(), RangeHandle::Start, 10.0);
     clip.set_range(moved, RangeHandle::Start);
     let mut clip = planned(clip);
     assert_playable(&clip);
     let shown = clip.animated_range().unwrap();
     assert!(clip.is_shortened() && shown.from == moved.from && shown.to < moved.to);
 
-    let moved = clip.moved(shown, RangeHandle::End, 13.0);
+    let moved = clip.range_with_handle_at(shown, RangeHandle::End, 13.0);
     clip.set_range(moved, RangeHandle::End);
     let clip = planned(clip);
     assert_playable(&clip);
     assert!(!clip.is_shortened() && clip.frames().last().unwrap().position.time == moved.to);
-    let crossed = clip.moved(moved, RangeHandle::End, 0.0);
+    let crossed = clip.range_with_handle_at(moved, RangeHandle::End, 0.0);
     assert_eq!(
         crossed,
         TimeRange {
@@ -382,7 +385,11 @@ fn handle_that_makes_the_range_too_long_pulls_the_other_one_along() {
             ..moved
         }
     );
-    assert_eq!(clip.moved(moved, RangeHandle::Start, 100.0).from, moved.to);
+    assert_eq!(
+        clip.range_with_handle_at(moved, RangeHandle::Start, 100.0)
+            .from,
+        moved.to
+    );
 }
 
 #[test]
@@ -501,11 +508,16 @@ fn run_without_actions_has_nothing_to_animate() {
 #[test]
 fn every_caption_is_shown_in_order_for_its_reading_time() {
     let run = CaptionedRun::built_in("leader-crash").unwrap();
-    let steps = run.outline.timeline.steps.iter().zip(&run.outline.captions);
+    let steps = run
+        .captioned_timeline
+        .timeline
+        .steps
+        .iter()
+        .zip(&run.captioned_timeline.captions);
     let captions: Vec<Caption> = steps
         .map(|(step, text)| Caption::new(step.start, text))
         .collect();
-    let end = run.outline.timeline.end;
+    let end = run.captioned_timeline.timeline.end;
     let script = CaptionedScript::new(captions.clone(), run.session.current_branch(), end);
     let mut clip = planned(Clip::new(&run.session, Some(script)));
     assert_eq!(clip.range().unwrap().to, end.time);
@@ -552,7 +564,10 @@ fn every_caption_is_shown_in_order_for_its_reading_time() {
 #[test]
 fn own_action_in_or_after_a_scenario_starts_an_animation_without_captions() {
     let run = CaptionedRun::built_in("leader-crash").unwrap();
-    let (branch, timeline) = (run.session.current_branch(), &run.outline.timeline);
+    let (branch, timeline) = (
+        run.session.current_branch(),
+        &run.captioned_timeline.timeline,
+    );
     for at in [timeline.steps[2].start, timeline.end] {
         let mut session = run.session.clone();
         session.seek_position(at);
@@ -617,7 +632,7 @@ fn sentences_stay_for_their_reading_time_in_random_runs() {
             .pick(&[RangeHandle::Start, RangeHandle::End])
             .unwrap();
         clip.set_range(
-            clip.moved(clip.range().unwrap(), handle, random.below(101) as f64),
+            clip.range_with_handle_at(clip.range().unwrap(), handle, random.below(101) as f64),
             handle,
         );
         assert_playable(&planned(clip));
@@ -629,11 +644,11 @@ fn step_in_which_only_time_passes_animates_its_heartbeats() {
     let text = "start 3 members\nelect infra1\n# Heartbeats\nwait 20s";
     let mut loader = quorum_view::scenarios::ScriptLoader::new(text).unwrap();
     let run = loader.advance(&mut || false).unwrap().unwrap();
-    let captions = vec![Caption::new(run.outline.start(), "Heartbeats")];
+    let captions = vec![Caption::new(run.captioned_timeline.start(), "Heartbeats")];
     let script = CaptionedScript::new(
         captions,
         run.session.current_branch(),
-        run.outline.timeline.end,
+        run.captioned_timeline.timeline.end,
     );
     let script = script.with_heartbeat_steps(run.usage.heartbeat_steps);
     let clip = planned(Clip::new(&run.session, Some(script)));

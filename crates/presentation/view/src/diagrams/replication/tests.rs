@@ -18,7 +18,7 @@ fn joint_configuration_has_two_tallies_and_learners_have_no_slot() {
     let counted = ids(&[3, 6, 1, 4]);
     let meter = QuorumMeter {
         candidates: Vec::new(),
-        attempt: None,
+        attempt_number: None,
         shown_until: None,
         finished_at: None,
         leader_or_candidate: NodeId(3),

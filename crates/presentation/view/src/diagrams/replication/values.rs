@@ -178,12 +178,12 @@ fn discarded_write(member: NodeId, overwritten: &[OverwrittenEntry]) -> Option<U
 fn acknowledged_writes(session: &Session, key: &str) -> Vec<(SimTime, Header)> {
     let recent = session.operations().iter().rev().take(MAX_SCAN_ITEMS);
     let writes = recent.filter_map(|operation| {
-        let Some((at, Outcome::Answered(answer))) = &operation.returned else {
+        let Some((at, Outcome::Answered(response))) = &operation.returned else {
             return None;
         };
         let request = operation.request().filter(|it| it.key().is_some_and(|it| it == key.as_bytes()))?;
-        let has_deleted = matches!(&answer.body, CallResponseBody::Store(Response { body: ResponseBody::DeleteRange(it), .. }) if it.deleted > 0);
-        (has_deleted || matches!(request, Request::Put(_))).then(|| (*at, answer.header))
+        let has_deleted = matches!(&response.body, CallResponseBody::Store(Response { body: ResponseBody::DeleteRange(it), .. }) if it.deleted > 0);
+        (has_deleted || matches!(request, Request::Put(_))).then(|| (*at, response.header))
     });
     writes.collect()
 }

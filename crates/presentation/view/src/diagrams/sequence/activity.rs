@@ -43,13 +43,13 @@ pub(super) struct Scan {
     /// The activities in trace order. They may begin up to `LOOKBACK_US` before the range.
     pub activities: Vec<Activity>,
     /// The time at which the scan stopped, if it reached `MAX_EVENTS`.
-    pub cut_off: Option<SimTime>,
+    pub truncated_at: Option<SimTime>,
     /// The heartbeats and repeats that changed their receiver's role, term or leader, or made a leader commit.
-    effective: Vec<FlightId>,
+    effective_messages: Vec<FlightId>,
     /// The empty appends and acknowledgements that repeat an index, in ascending order.
-    repeats: Vec<FlightId>,
+    redundant_messages: Vec<FlightId>,
     /// The highest index that has been sent on each channel since it last lost a message.
-    reported: Vec<(Channel, Index)>,
+    highest_sent_indexes: Vec<(Channel, Index)>,
 }
 
 /// The sender, receiver and term of an append (`true`) or an acknowledgement (`false`).
@@ -63,14 +63,14 @@ impl Scan {
         let events = trace.between(SimTime(from.0.saturating_sub(LOOKBACK_US)), to.after(1));
         for (count, event) in events.enumerate() {
             if count == MAX_EVENTS {
-                scan.cut_off = Some(event.time);
+                scan.truncated_at = Some(event.time);
                 break;
             }
             match &event.fact {
                 TraceEventKind::Delivered { .. } => last_delivery = Some(event),
                 TraceEventKind::Learned { event: effect, .. } => {
                     if let Some(cause) = last_delivery.filter(|it| it.step == event.step) {
-                        scan.note_effect(cause, effect);
+                        scan.record_effect(cause, effect);
                     }
                 }
                 _ => {}
@@ -83,11 +83,11 @@ impl Scan {
     /// Returns whether a message is hidden with the heartbeats: a heartbeat or its response that confirms no read, or
     /// an empty append or acknowledgement that repeats an earlier one. A message with a visible effect never is.
     pub fn is_routine(&self, flight: FlightId, packet: &Packet) -> bool {
-        (is_keep_alive(packet) || self.repeats.binary_search(&flight).is_ok())
-            && !self.effective.contains(&flight)
+        (is_keep_alive(packet) || self.redundant_messages.binary_search(&flight).is_ok())
+            && !self.effective_messages.contains(&flight)
     }
 
-    fn note_effect(&mut self, delivery: &TraceEvent, effect: &Event) {
+    fn record_effect(&mut self, delivery: &TraceEvent, effect: &Event) {
         let Some((flight, packet)) = event_packet(&delivery.fact) else {
             return;
         };
@@ -97,7 +97,7 @@ impl Scan {
             _ => false,
         };
         if is_visible && self.is_routine(flight, packet) {
-            self.effective.push(flight);
+            self.effective_messages.push(flight);
             self.add(delivery);
         }
     }
@@ -112,7 +112,7 @@ impl Scan {
                 ..
             } => {
                 to = *arrives;
-                self.note_sent(*flight, packet);
+                self.record_sent(*flight, packet);
                 self.message_kind(*flight, packet)
             }
             TraceEventKind::Delivered {
@@ -132,7 +132,8 @@ impl Scan {
             } => {
                 from = *sent;
                 let lost = reported_index(packet).map(|(channel, _)| channel);
-                self.reported.retain(|(channel, _)| Some(*channel) != lost);
+                self.highest_sent_indexes
+                    .retain(|(channel, _)| Some(*channel) != lost);
                 self.message_kind(*flight, packet)
             }
             TraceEventKind::Called { .. } => Some(ActivityKind::Start),
@@ -171,15 +172,19 @@ impl Scan {
         }
     }
 
-    fn note_sent(&mut self, flight: FlightId, packet: &Packet) {
+    fn record_sent(&mut self, flight: FlightId, packet: &Packet) {
         let Some((channel, index)) = reported_index(packet) else {
             return;
         };
-        match self.reported.iter_mut().find(|known| known.0 == channel) {
-            None => self.reported.push((channel, index)),
+        match self
+            .highest_sent_indexes
+            .iter_mut()
+            .find(|known| known.0 == channel)
+        {
+            None => self.highest_sent_indexes.push((channel, index)),
             Some(known) if known.1 < index => known.1 = index,
             Some(_) if carries_entries(packet) => {}
-            Some(_) => self.repeats.push(flight),
+            Some(_) => self.redundant_messages.push(flight),
         }
     }
 }

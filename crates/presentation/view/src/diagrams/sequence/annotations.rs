@@ -29,7 +29,7 @@ pub(super) struct Annotation {
 /// Returns the annotations of the visible time range, up to the playhead.
 pub(super) fn annotations(session: &Session, plot: &Plot) -> Vec<Annotation> {
     let (summary, now) = (session.summary(), session.position());
-    let (start, end) = (plot.view.start(), plot.view.to());
+    let (start, end) = (plot.window.start(), plot.window.to());
     let mut all = Vec::new();
     let mut add = |time, member, text, term| {
         all.push(Annotation {
@@ -63,17 +63,17 @@ pub(super) fn annotations(session: &Session, plot: &Plot) -> Vec<Annotation> {
         add(event.time, Some(*member), text, term);
     }
     for timeline in summary.member_timelines() {
-        let stretches = &timeline.stretches;
-        let first = stretches
+        let intervals = &timeline.stretches;
+        let first = intervals
             .partition_point(|it| it.from.time < start && it.from <= now)
             .saturating_sub(1);
         let mut previous = None;
-        for stretch in stretches[first..]
+        for interval in intervals[first..]
             .iter()
             .take_while(|it| it.from <= now && it.from.time <= end)
         {
-            let (time, term) = (stretch.from.time, stretch.term);
-            let text = match (previous.replace(stretch.standing), stretch.standing) {
+            let (time, term) = (interval.from.time, interval.term);
+            let text = match (previous.replace(interval.standing), interval.standing) {
                 (_, MemberStatus::Crashed) => {
                     Some((tr!("sequence.legend.crashed").to_owned(), None))
                 }
@@ -152,7 +152,7 @@ pub(super) fn draw(diagram: &mut Diagram, annotations: &[Annotation], plot: &Plo
             plot,
         );
     }
-    labels.draw(diagram, ShapeStyle::Mark);
+    labels.draw(diagram, ShapeStyle::MarkerLabel);
 }
 
 /// Draws a line between two neighbouring lanes if the partition at the playhead cuts all links across that line.
@@ -160,7 +160,7 @@ pub(super) fn draw_partition_sides(diagram: &mut Diagram, session: &Session, plo
     let now = session.position();
     let mut partitions = session.summary().partitions().iter().rev();
     let current = partitions.find(|it| it.from <= now && it.to.is_none_or(|to| now < to));
-    let Some(current) = current.filter(|it| it.from.time <= plot.view.to()) else {
+    let Some(current) = current.filter(|it| it.from.time <= plot.window.to()) else {
         return;
     };
     let is_member = |lane: &&LaneView| matches!(lane.address, Some(Address::Member(_)));

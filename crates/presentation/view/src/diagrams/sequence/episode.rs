@@ -31,8 +31,8 @@ impl Episode {
     /// Returns the episode that started last before the playhead, joined with the earlier ones that belong to it:
     /// concurrent requests, or the candidacies since the last leader was elected, such as those of a split vote.
     /// `reach_us` limits how much earlier those start.
-    pub fn latest(session: &Session, reach_us: &dyn Fn(EpisodeKind) -> u64) -> Option<Episode> {
-        let mut recent = recent_episodes(session, &cut_off_members(session.world()));
+    pub fn latest(session: &Session, lookback_us: &dyn Fn(EpisodeKind) -> u64) -> Option<Episode> {
+        let mut recent = recent_episodes(session, &isolated_members(session.world()));
         // The futile elections of a minority are shown only if nothing else has happened since the fault.
         if recent
             .iter()
@@ -42,7 +42,7 @@ impl Episode {
             recent = recent_episodes(session, &[]);
         }
         let mut latest = *recent.iter().max()?;
-        let mut earliest = SimTime(latest.from.0.saturating_sub(reach_us(latest.kind)));
+        let mut earliest = SimTime(latest.from.0.saturating_sub(lookback_us(latest.kind)));
         let is_election = latest.kind == EpisodeKind::Election;
         if is_election {
             let mut markers = session.summary().non_commit_markers().iter().rev();
@@ -64,7 +64,7 @@ impl Episode {
 }
 
 /// Returns the members that can't reach a leader which still reaches a majority.
-fn cut_off_members(world: &World) -> Vec<NodeId> {
+fn isolated_members(world: &World) -> Vec<NodeId> {
     let leader = world.leader().map(|leader| Address::Member(leader.id()));
     let (mut cut_off, mut reached) = (Vec::new(), 1);
     for (ends, link) in world.links() {

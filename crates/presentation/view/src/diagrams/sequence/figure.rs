@@ -17,7 +17,7 @@ pub enum FigureKind {
     /// A chart with all messages.
     WithHeartbeats,
     /// Like `Chart`, but no shape extends past the right edge, since an exported image doesn't clip.
-    Still,
+    StaticImage,
 }
 
 /// A sequence diagram with its text alternative.
@@ -30,13 +30,13 @@ pub struct Figure {
 
 impl Figure {
     pub fn new(session: &Session, options: &DiagramOptions, kind: FigureKind) -> Figure {
-        let plot = Plot::new(options.view, options.size);
+        let plot = Plot::new(options.window, options.size);
         let mut diagram = Diagram {
             playhead: plot.x(session.now()),
             axis: plot.axis(),
             ..Diagram::default()
         };
-        let overscan = if kind == FigureKind::Still {
+        let overscan = if kind == FigureKind::StaticImage {
             0.0
         } else {
             OVERSCAN_PX

@@ -39,14 +39,14 @@ pub fn fitted_window(
 ) -> TimeWindow {
     let hop_us = typical_latency_us(session.world());
     let readable_hops = ((width - GUTTER_WIDTH) / READABLE_HOP_PX) as u64;
-    let fit = Fit {
+    let fit = WindowFitter {
         session,
         hop_us,
-        readable_us: hop_us.saturating_mul(readable_hops.max(2 * ELECTION_HOPS)),
+        max_readable_span_us: hop_us.saturating_mul(readable_hops.max(2 * ELECTION_HOPS)),
     };
     step.filter(|(from, to)| from.time < to.time)
-        .and_then(|(from, to)| fit.step(from, to))
-        .or_else(|| fit.latest_episode())
+        .and_then(|(from, to)| fit.step_window(from, to))
+        .or_else(|| fit.latest_episode_window())
         .unwrap_or_else(|| TimeWindow::default().following_playhead(session.now()))
 }
 
@@ -98,19 +98,22 @@ impl Burst {
     }
 }
 
-struct Fit<'a> {
+struct WindowFitter<'a> {
     session: &'a Session,
     hop_us: u64,
     /// The longest range in which a hop is `READABLE_HOP_PX` wide.
-    readable_us: u64,
+    max_readable_span_us: u64,
 }
 
-impl Fit<'_> {
+impl WindowFitter<'_> {
     /// Returns the range for a step, or `None` if the step is too busy to scan up to the playhead.
-    fn step(&self, from: Position, to: Position) -> Option<TimeWindow> {
+    fn step_window(&self, from: Position, to: Position) -> Option<TimeWindow> {
         let trace = self.session.branch_trace();
         let scan = Scan::new(trace, from.time, to.time);
-        if scan.cut_off.is_some_and(|time| time < self.session.now()) {
+        if scan
+            .truncated_at
+            .is_some_and(|time| time < self.session.now())
+        {
             return None;
         }
         let mut activities = scan.activities;
@@ -121,14 +124,14 @@ impl Fit<'_> {
         self.trim_or_extend_start(&mut bursts, before, within);
         // A fault long before the first message, such as a crash before an election, would leave the arrows no room.
         if let Some(first) = bursts.iter().position(|it| it.has_messages)
-            && bursts[first].to.since(bursts[0].from) > self.readable_us / 2
+            && bursts[first].to.since(bursts[0].from) > self.max_readable_span_us / 2
         {
             bursts.drain(..first);
         }
-        Some(match self.page(&bursts) {
+        Some(match self.current_page(&bursts) {
             Some(page) if page.has_messages => self.covering(page.from, page.to.since(page.from)),
             Some(page) => self.around_fault(page),
-            None => self.covering(from.time, to.time.since(from.time).min(self.idle_us())),
+            None => self.covering(from.time, to.time.since(from.time).min(self.idle_span_us())),
         })
     }
 
@@ -153,7 +156,7 @@ impl Fit<'_> {
         }
         if !first.has_start && bursts.iter().any(|burst| burst.has_start) {
             bursts.remove(0);
-        } else if first.to.since(earlier.from) <= self.readable_us {
+        } else if first.to.since(earlier.from) <= self.max_readable_span_us {
             // The votes that follow pre-votes, and a rival's candidacy, belong to the same election.
             let starts = before.iter().filter(is_start).map(|it| it.from);
             let start = starts.reduce(|start, next| {
@@ -164,15 +167,15 @@ impl Fit<'_> {
         }
     }
 
-    fn latest_episode(&self) -> Option<TimeWindow> {
+    fn latest_episode_window(&self) -> Option<TimeWindow> {
         let hops = |count: u64| count.saturating_mul(self.hop_us);
         let episode = Episode::latest(self.session, &|kind| match kind {
-            EpisodeKind::Election => self.readable_us - hops(ELECTION_HOPS),
+            EpisodeKind::Election => self.max_readable_span_us - hops(ELECTION_HOPS),
             _ => hops(WRITE_HOPS),
         })?;
         let end = episode.to.after(match episode.kind {
             // The consequences of a fault, such as a member catching up, begin with the next heartbeat.
-            EpisodeKind::Fault => self.idle_us().saturating_add(hops(ELECTION_HOPS)),
+            EpisodeKind::Fault => self.idle_span_us().saturating_add(hops(ELECTION_HOPS)),
             EpisodeKind::Election => hops(ELECTION_HOPS),
             EpisodeKind::Request => hops(1),
         });
@@ -180,8 +183,8 @@ impl Fit<'_> {
         let start = SimTime(end.0.saturating_sub(MAX_EPISODE_US)).max(episode.from);
         let mut activities = Scan::new(self.session.trace(), start, end).activities;
         activities.retain(|it| it.from >= start);
-        let Some(page) = self.page(&self.bursts(&activities)) else {
-            return Some(self.covering(episode.from, self.idle_us()));
+        let Some(page) = self.current_page(&self.bursts(&activities)) else {
+            return Some(self.covering(episode.from, self.idle_span_us()));
         };
         if !page.has_messages {
             return Some(self.around_fault(page));
@@ -202,7 +205,7 @@ impl Fit<'_> {
             match bursts.last_mut() {
                 Some(last)
                     if next.from.since(last.to) <= MAX_PAUSE_HOPS * self.hop_us
-                        && next.at.time.since(last.at.time) / 2 <= self.readable_us =>
+                        && next.at.time.since(last.at.time) / 2 <= self.max_readable_span_us =>
                 {
                     last.extend(next);
                 }
@@ -216,14 +219,14 @@ impl Fit<'_> {
 
     /// Joins consecutive bursts into pages of readable length. Returns the last page that has begun at the playhead,
     /// or else the first.
-    fn page(&self, bursts: &[Burst]) -> Option<Burst> {
+    fn current_page(&self, bursts: &[Burst]) -> Option<Burst> {
         let mut page = *bursts.first()?;
         for next in &bursts[1..] {
             // The retries of an isolated member would replace what the others have done.
             if page.has_deliveries && next.has_messages && !next.has_deliveries {
                 continue;
             }
-            if next.to.since(page.from) <= self.readable_us {
+            if next.to.since(page.from) <= self.max_readable_span_us {
                 page.extend(*next);
             } else if next.at <= self.session.position() {
                 page = *next;
@@ -236,15 +239,15 @@ impl Fit<'_> {
 
     /// Returns the range for faults that cause no messages: from the heartbeats before them to those after them.
     fn around_fault(&self, page: Burst) -> TimeWindow {
-        let before_us = self.idle_us() / IDLE_HEARTBEATS;
+        let before_us = self.idle_span_us() / IDLE_HEARTBEATS;
         let from = SimTime(page.from.0.saturating_sub(before_us));
         self.covering(
             from,
-            page.to.since(page.from).saturating_add(self.idle_us()),
+            page.to.since(page.from).saturating_add(self.idle_span_us()),
         )
     }
 
-    fn idle_us(&self) -> u64 {
+    fn idle_span_us(&self) -> u64 {
         let ticks = self.session.world().options().raft.heartbeat_interval;
         ticks.saturating_mul(TICK_US * IDLE_HEARTBEATS)
     }

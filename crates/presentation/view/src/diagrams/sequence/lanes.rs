@@ -91,7 +91,7 @@ fn draw_playhead(diagram: &mut Diagram, plot: &Plot, edge: f64) {
         let left = x.max(GUTTER_WIDTH);
         let width = edge - left;
         let future = Geometry::Rect(Point::new(left, top), width, bottom - top);
-        diagram.add_shape(ShapeStyle::Future, future, None);
+        diagram.add_shape(ShapeStyle::AfterPlayhead, future, None);
         if x >= GUTTER_WIDTH {
             diagram.add_shape(ShapeStyle::Playhead, vertical_line(x, top, bottom), None);
         }
@@ -107,7 +107,7 @@ fn vertical_line(x: f64, top: f64, bottom: f64) -> Geometry {
 fn lay_out_lanes(session: &Session, options: &DiagramOptions, plot: &Plot) -> Vec<LaneView> {
     let world = session.world();
     // A client that is about to send its first request already has a lane, so that the others don't move then.
-    let until = plot.view.to().max(session.now());
+    let until = plot.window.to().max(session.now());
     let operations = session.branch_operations().iter();
     let clients = operations
         .take_while(|op| op.called <= until)
@@ -144,8 +144,8 @@ fn interval_end_x(now: SimTime, plot: &Plot, to: Option<SimTime>, edge: f64) -> 
 
 /// Returns whether an interval has started by `now` and overlaps the visible time range.
 fn is_interval_visible(now: SimTime, plot: &Plot, from: SimTime, to: Option<SimTime>) -> bool {
-    let ended_before = to.is_some_and(|to| to < plot.view.start());
-    from <= plot.view.to().min(now) && !ended_before
+    let ended_before = to.is_some_and(|to| to < plot.window.start());
+    from <= plot.window.to().min(now) && !ended_before
 }
 
 fn draw_partitions(
@@ -181,12 +181,12 @@ fn draw_member_lanes(
         };
         let after = lane
             .stretches
-            .partition_point(|interval| interval.from.time <= plot.view.start());
+            .partition_point(|interval| interval.from.time <= plot.window.start());
         for index in after.saturating_sub(1)..lane.stretches.len() {
             let interval = lane.stretches[index];
             let next = lane.stretches.get(index + 1).map(|next| next.from.time);
             let from = interval.from.time;
-            if from > plot.view.to() || from > now {
+            if from > plot.window.to() || from > now {
                 break;
             }
             let left = plot.clamped_x(from);
@@ -237,21 +237,21 @@ fn draw_client_lanes(
         let (left, right) = (plot.clamped_x(from), interval_end_x(now, plot, to, edge));
         let bar = Geometry::Rect(Point::new(left, y - 4.0), (right - left).max(1.0), 8.0);
         diagram.add_shape(ShapeStyle::Operation, bar, None);
-        let sign = match returned.map(|(_, outcome)| outcome) {
+        let symbol = match returned.map(|(_, outcome)| outcome) {
             None => "…",
             Some(Outcome::Answered(_)) => "✓",
             Some(Outcome::Failed(error)) if error.is_definite_failure() => "✕",
             Some(Outcome::Failed(_)) => "?",
         };
         let text = format!(
-            "{} {sign}",
+            "{} {symbol}",
             clipped(&format_call(&operation.call), MAX_CALL_CHARS)
         );
         transcript.push((from, format!("{}: {text}", client_name(operation.client))));
         let at = Point::new((left + text_width(&text) / 2.0).min(plot.width), y - 8.0);
         labels.propose(LabelPriority::Marker, at, text, None, plot);
     }
-    labels.draw(diagram, ShapeStyle::Mark);
+    labels.draw(diagram, ShapeStyle::MarkerLabel);
 }
 
 /// Draws the markers for elections, crashes and safety violations, and for commits if `commits` is set.
@@ -262,7 +262,7 @@ pub fn draw_markers(
     plot: &Plot,
     commits: bool,
 ) {
-    draw_marker_shapes(diagram, summary, now, plot, commits).draw(diagram, ShapeStyle::Mark);
+    draw_marker_shapes(diagram, summary, now, plot, commits).draw(diagram, ShapeStyle::MarkerLabel);
 }
 
 /// Draws the markers without their labels, and returns the labels.
@@ -273,20 +273,21 @@ fn draw_marker_shapes(
     plot: &Plot,
     commits: bool,
 ) -> LabelPlacer {
-    let marks = summary.markers();
-    let first = marks.partition_point(|mark| mark.at.time < plot.view.start());
+    let markers = summary.markers();
+    let first = markers.partition_point(|marker| marker.at.time < plot.window.start());
     let mut labels = LabelPlacer::default();
     let (top, bottom) = plot.vertical_extent();
-    let known = |mark: &&quorum_timeline::Marker| mark.at.time <= plot.view.to() && mark.at <= now;
+    let known =
+        |marker: &&quorum_timeline::Marker| marker.at.time <= plot.window.to() && marker.at <= now;
     // The leader at the left edge, updated at each election below.
-    let mut before = marks[..first].iter().rev();
-    let mut leader = before.find_map(|mark| match mark.what {
+    let mut before = markers[..first].iter().rev();
+    let mut leader = before.find_map(|marker| match marker.what {
         MarkerKind::Elected(member, term) => Some((member, term)),
         _ => None,
     });
-    for mark in marks[first..].iter().take_while(known) {
-        let x = plot.x(mark.at.time);
-        match mark.what {
+    for marker in markers[first..].iter().take_while(known) {
+        let x = plot.x(marker.at.time);
+        match marker.what {
             MarkerKind::Elected(member, term) => {
                 leader = Some((member, term));
                 let Some(y) = member_lane_y(diagram, member) else {

@@ -53,10 +53,10 @@ pub(super) fn draw(
     shows_heartbeats: bool,
     transcript: &mut Vec<(SimTime, String)>,
 ) {
-    let (start, end) = (plot.view.start(), plot.view.to());
+    let (start, end) = (plot.window.start(), plot.window.to());
     // The messages at the start of the range count before they are sent, so that heartbeats don't flash up there.
     let scan = Scan::new(session.branch_trace(), start, end);
-    let opening_end = start.after(plot.view.span_us / 4);
+    let opening_end = start.after(plot.window.span_us / 4);
     let is_other_message = |it: &Activity| {
         let is_known = it.at <= session.position() || it.from <= opening_end;
         matches!(it.kind, ActivityKind::Message | ActivityKind::Error)
@@ -90,10 +90,11 @@ pub(super) fn draw(
         let (label, is_bold) = (arrow_label(&names, &packet), carries_entries(&packet));
         let drawn = diagram.hit_targets.len();
         arrow.draw_weighted(diagram, label, priority, plot, &mut labels, is_bold);
-        let spot = diagram.hit_targets.get(drawn);
-        transcript.extend(spot.map(|spot| (arrow.sent_at, spot.description.clone())));
+        let hit_target = diagram.hit_targets.get(drawn);
+        transcript
+            .extend(hit_target.map(|hit_target| (arrow.sent_at, hit_target.description.clone())));
     }
-    labels.draw(diagram, ShapeStyle::Label);
+    labels.draw(diagram, ShapeStyle::MessageLabel);
 }
 
 /// Returns the label that a message has in the ring, except where that would read as a commit.
@@ -120,7 +121,7 @@ fn arrow_label(names: &Names, packet: &Packet) -> MessageLabel {
 /// Returns the messages that overlap the visible time range, in the order in which they were sent.
 fn visible_messages(session: &Session, plot: &Plot) -> Vec<(MessageArrow, Arc<Packet>)> {
     let world = session.world();
-    let (start, to) = (plot.view.start(), plot.view.to());
+    let (start, to) = (plot.window.start(), plot.window.to());
     let last = SimTime(to.0.saturating_add(max_latency_us(world)));
     let mut arrows = Vec::new();
     for event in session.trace().between(start, last) {
@@ -236,7 +237,7 @@ impl MessageArrow {
         let style = match (self.status, label.shape) {
             (DeliveryStatus::InFlight, _) => ShapeStyle::InFlight,
             (_, MessageShape::Request) => ShapeStyle::Request,
-            _ => ShapeStyle::Reply,
+            _ => ShapeStyle::Response,
         };
         let description_key = match self.status {
             DeliveryStatus::Delivered => key!("sequence.delivered"),

@@ -38,7 +38,7 @@ use quorum_timeline::{Position, Session};
 /// The visible time range, size and selection of a sequence diagram.
 #[derive(Clone, Copy, PartialEq, Debug)]
 pub struct DiagramOptions {
-    pub view: TimeWindow,
+    pub window: TimeWindow,
     /// The width and height of the diagram, in pixels.
     pub size: (f64, f64),
     /// The selected member.
@@ -71,9 +71,9 @@ pub struct Diagram {
 #[cfg(test)]
 impl Diagram {
     /// Returns the number of shapes with the given style.
-    pub fn count(&self, look: ShapeStyle) -> usize {
+    pub fn count(&self, style: ShapeStyle) -> usize {
         let shapes = self.shapes.iter();
-        shapes.filter(|shape| shape.style == look).count()
+        shapes.filter(|shape| shape.style == style).count()
     }
 }
 
@@ -166,7 +166,7 @@ enum_table! {
         /// The outline of an operation whose result contradicts those of other operations.
         Contradiction: ("sq-contradiction", 6);
         Request: ("sq-request", 3);
-        Reply: ("sq-reply", 3);
+        Response: ("sq-reply", 3);
         /// The arrow of a message that is still in flight.
         InFlight: ("sq-flying", 3);
         /// The cross at the end of a lost message's arrow.
@@ -180,11 +180,11 @@ enum_table! {
         /// The vertical line that marks a safety violation.
         Violation: ("sq-violation", 7);
         /// The label of a message.
-        Label: ("sq-label", 8);
+        MessageLabel: ("sq-label", 8);
         /// The label of an event marker or client operation.
-        Mark: ("sq-mark", 8);
+        MarkerLabel: ("sq-mark", 8);
         /// The shading over the time after the playhead.
-        Future: ("sq-future", 4);
+        AfterPlayhead: ("sq-future", 4);
         Playhead: ("sq-playhead", 5);
     }
 }
@@ -196,7 +196,7 @@ impl ShapeStyle {
 
     /// Returns whether shapes of this style move with the playhead instead of staying at a fixed time.
     pub fn follows_playhead(self) -> bool {
-        matches!(self, ShapeStyle::Future | ShapeStyle::Playhead)
+        matches!(self, ShapeStyle::AfterPlayhead | ShapeStyle::Playhead)
     }
 }
 

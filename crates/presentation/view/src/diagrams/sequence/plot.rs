@@ -66,7 +66,7 @@ impl TimeWindow {
 
     /// Zooms the window by scaling its length by `thousandths / 1000`, up to `max_us`. The time at `fraction` of the
     /// window's width stays in place.
-    pub fn scaled(self, thousandths: u64, fraction: f64, max_us: u64) -> TimeWindow {
+    pub fn zoomed(self, thousandths: u64, fraction: f64, max_us: u64) -> TimeWindow {
         let span = self.span_us.saturating_mul(thousandths) / 1_000;
         let span_us = span.clamp(MIN_SPAN_US, max_us.max(MIN_SPAN_US));
         let anchor = self.from as f64 + fraction * self.span_us as f64;
@@ -77,7 +77,7 @@ impl TimeWindow {
     }
 
     /// Pans the window right by `fraction` of its width, keeping its centre within the run, which ends at `end`.
-    pub fn moved(self, fraction: f64, end: SimTime) -> TimeWindow {
+    pub fn panned(self, fraction: f64, end: SimTime) -> TimeWindow {
         let half = saturating_i64(self.span_us) / 2;
         let from = self.from + (fraction * self.span_us as f64) as i64;
         TimeWindow {
@@ -94,16 +94,16 @@ fn saturating_i64(value: u64) -> i64 {
 /// The mapping from times and lane indices to pixel coordinates in a sequence diagram.
 #[derive(Clone, Copy, PartialEq, Debug)]
 pub struct Plot {
-    pub view: TimeWindow,
+    pub window: TimeWindow,
     /// The width of the diagram in pixels, including the column of lane names.
     pub width: f64,
     pub height: f64,
 }
 
 impl Plot {
-    pub fn new(view: TimeWindow, (width, height): (f64, f64)) -> Plot {
+    pub fn new(window: TimeWindow, (width, height): (f64, f64)) -> Plot {
         Plot {
-            view,
+            window,
             width,
             height,
         }
@@ -111,12 +111,12 @@ impl Plot {
 
     /// Returns the horizontal scale, in pixels per microsecond.
     pub fn px_per_us(&self) -> f64 {
-        (self.width - GUTTER_WIDTH).max(1.0) / self.view.span_us as f64
+        (self.width - GUTTER_WIDTH).max(1.0) / self.window.span_us as f64
     }
 
     /// Returns the x coordinate of a time.
     pub fn x(&self, time: SimTime) -> f64 {
-        GUTTER_WIDTH + (time.0 as f64 - self.view.from as f64) * self.px_per_us()
+        GUTTER_WIDTH + (time.0 as f64 - self.window.from as f64) * self.px_per_us()
     }
 
     /// Returns the x coordinate of a time, clamped to the edges of the plot area.
@@ -127,7 +127,7 @@ impl Plot {
 
     /// Returns the time at an x coordinate.
     pub fn time_at(&self, x: f64) -> SimTime {
-        let us = self.view.from as f64 + (x - GUTTER_WIDTH) / self.px_per_us();
+        let us = self.window.from as f64 + (x - GUTTER_WIDTH) / self.px_per_us();
         SimTime(us.max(0.0) as u64)
     }
 
@@ -151,7 +151,7 @@ impl Plot {
     /// Returns the ticks of the time axis, as x coordinate and label.
     pub fn axis(&self) -> Vec<(f64, String)> {
         let step = nice_tick_step((MIN_TICK_GAP_PX / self.px_per_us()).ceil() as u64);
-        let ticks = tick_times(self.view.start(), self.view.to(), step);
+        let ticks = tick_times(self.window.start(), self.window.to(), step);
         ticks
             .map(|at| (self.x(at), format_tick(at.0, step)))
             .collect()

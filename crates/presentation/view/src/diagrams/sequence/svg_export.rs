@@ -115,7 +115,7 @@ impl SvgWriter {
     fn write_legend(&mut self, y: f64) {
         let samples = [
             (ShapeStyle::Request, key!("sequence.legend.request")),
-            (ShapeStyle::Reply, key!("sequence.legend.reply")),
+            (ShapeStyle::Response, key!("sequence.legend.reply")),
             (ShapeStyle::InFlight, key!("sequence.legend.flying")),
             (ShapeStyle::Lost, key!("sequence.legend.lost")),
             (ShapeStyle::Leader, key!("sequence.legend.leader")),
@@ -169,15 +169,15 @@ fn style_attributes(shape: &Shape) -> String {
         ShapeStyle::Effect => format!("fill=\"{TEXT_COLOUR}\" stroke=\"{BACKGROUND_COLOUR}\""),
         ShapeStyle::Contradiction => stroke_attrs(RED, "2.5", ""),
         ShapeStyle::Request => stroke_attrs(hue, wide("1.4", "3"), ""),
-        ShapeStyle::Reply => stroke_attrs(hue, wide("1.2", "3"), "6 3"),
+        ShapeStyle::Response => stroke_attrs(hue, wide("1.2", "3"), "6 3"),
         ShapeStyle::InFlight => stroke_attrs(hue, wide("1.4", "3"), "1 4"),
         ShapeStyle::Lost => stroke_attrs(RED, "2", ""),
         ShapeStyle::Crash => stroke_attrs(TERM_COLOURS[0], "3", ""),
         ShapeStyle::Elected => format!("fill=\"{hue}\""),
         ShapeStyle::Commit => format!("fill=\"{GREEN}\" stroke=\"{BACKGROUND_COLOUR}\""),
         ShapeStyle::Violation => stroke_attrs(RED, "3", ""),
-        ShapeStyle::Label | ShapeStyle::Mark => {
-            let fill = if shape.style == ShapeStyle::Mark && shape.term.is_none() {
+        ShapeStyle::MessageLabel | ShapeStyle::MarkerLabel => {
+            let fill = if shape.style == ShapeStyle::MarkerLabel && shape.term.is_none() {
                 TEXT_COLOUR
             } else {
                 hue
@@ -187,7 +187,7 @@ fn style_attributes(shape: &Shape) -> String {
                  font-family=\"ui-monospace,'DejaVu Sans Mono',monospace\""
             )
         }
-        ShapeStyle::Future => format!("fill=\"{BACKGROUND_COLOUR}\" fill-opacity=\".75\""),
+        ShapeStyle::AfterPlayhead => format!("fill=\"{BACKGROUND_COLOUR}\" fill-opacity=\".75\""),
         ShapeStyle::Playhead => stroke_attrs(TEXT_COLOUR, "1.5", ""),
     }
 }

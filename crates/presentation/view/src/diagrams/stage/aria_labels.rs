@@ -1,7 +1,7 @@
 //! ARIA labels that describe the stage (cluster diagram), its members and its partition lines to screen readers.
 
 use super::side_letters::side_letters;
-use crate::model::frame::{BallotView, LossView, MemberView, RoleView, Vitals};
+use crate::model::frame::{BallotView, ClusterHealth, LostMessageView, MemberView, RoleView};
 use crate::model::member_names::Names;
 use crate::text::wording::names::role_and_term_text;
 use quorum_raft::{NodeId, Term};
@@ -10,7 +10,7 @@ use quorum_words::{key, tr, tr_with};
 impl Names {
     /// Returns the stage's ARIA label, such as `Cluster: 5 members, infra4 is the leader of term 3`, followed by the
     /// sides of any partition.
-    pub fn stage_label(&self, vitals: &Vitals, groups: &[Vec<NodeId>]) -> String {
+    pub fn stage_label(&self, vitals: &ClusterHealth, groups: &[Vec<NodeId>]) -> String {
         let knows_term = vitals.revision > 0 || vitals.term > Term(0);
         let leader = vitals.leader.map(|leader| self.member(leader));
         let leader = match (leader, knows_term) {
@@ -56,8 +56,11 @@ impl Names {
 
     /// Returns the ARIA label of the line that shows a network partition. The label lists the members that the line
     /// cuts off (`behind`), and says that a click heals the partition.
-    pub fn cut_label(&self, behind: &[NodeId]) -> String {
-        tr!("stage.wall", members = self.comma_separated(behind))
+    pub fn cut_label(&self, isolated_members: &[NodeId]) -> String {
+        tr!(
+            "stage.wall",
+            members = self.comma_separated(isolated_members)
+        )
     }
 }
 
@@ -76,8 +79,8 @@ pub fn member_label(view: &MemberView, side: Option<char>) -> String {
         _ => key!("stage.member-votes"),
     };
     let role = match view.role {
-        RoleView::Crashed => view.note.to_string(),
-        _ if !view.knows_term() => view.note.to_string(),
+        RoleView::Crashed => view.status_label.to_string(),
+        _ if !view.knows_term() => view.status_label.to_string(),
         other => role_and_term_text(other, view.term),
     };
     let mut label = tr_with(
@@ -94,7 +97,7 @@ pub fn member_label(view: &MemberView, side: Option<char>) -> String {
     if let Some(side) = side {
         label += &tr!("stage.side", side = side);
     }
-    for remark in &view.machine.remarks {
+    for remark in &view.machine.fault_labels {
         label += ", ";
         label += remark;
     }
@@ -102,7 +105,7 @@ pub fn member_label(view: &MemberView, side: Option<char>) -> String {
 }
 
 /// Returns the ARIA label of a lost message, with the reason for the loss.
-pub fn lost_message_label(loss: &LossView) -> String {
-    let (what, reason) = (&loss.flight.description, &loss.reason);
-    tr!("stage.lost", what = what, reason = reason)
+pub fn lost_message_label(loss: &LostMessageView) -> String {
+    let (description, reason) = (&loss.message.description, &loss.reason);
+    tr!("stage.lost", what = description, reason = reason)
 }

@@ -15,12 +15,14 @@ pub(crate) fn machine_fault_view(world: &World, member: &Member) -> MachineView 
     let min_us = |disk: DiskOptions| disk.write_us.saturating_add(disk.sync_us);
     let max_us = |disk: DiskOptions| min_us(disk).saturating_add(disk.jitter_us);
     let reason = world.not_serving_reason(member.id());
-    let foreign = world.members().filter(|other| {
+    let other_cluster_members = world.members().filter(|other| {
         let both_run = other.server().is_some() && member.server().is_some();
         both_run && other.data_dir_owner().cluster != member.data_dir_owner().cluster
     });
-    let foreign: Vec<String> = foreign.map(|it| world.display_name(it.id())).collect();
-    let expired = world.has_expired_certificates(member.machine());
+    let other_cluster_members: Vec<String> = other_cluster_members
+        .map(|it| world.display_name(it.id()))
+        .collect();
+    let has_expired_certificates = world.has_expired_certificates(member.machine());
     let remarks = [
         settings.paused.then(|| tr!("state.paused").to_owned()),
         (settings.delay_us > 0).then(|| tr!("state.slow", time = format_us(settings.delay_us))),
@@ -39,10 +41,10 @@ pub(crate) fn machine_fault_view(world: &World, member: &Member) -> MachineView 
             let time = format_jitter_range(min_us(disk), disk.jitter_us);
             tr!("state.disk-needs", time = time)
         }),
-        expired.then(|| tr!("state.expired").to_owned()),
+        has_expired_certificates.then(|| tr!("state.expired").to_owned()),
         reason.map(|why| tr!("state.does-not-serve", why = why)),
-        (!foreign.is_empty()).then(|| {
-            let members = foreign.join(", ");
+        (!other_cluster_members.is_empty()).then(|| {
+            let members = other_cluster_members.join(", ");
             tr!("state.other-cluster", members = members)
         }),
         member
@@ -50,17 +52,17 @@ pub(crate) fn machine_fault_view(world: &World, member: &Member) -> MachineView 
             .map(|_| tr!("state.refuses-to-start").to_owned()),
     ];
     MachineView {
-        remarks: remarks.into_iter().flatten().collect(),
+        fault_labels: remarks.into_iter().flatten().collect(),
         paused: settings.paused,
         delay_us: settings.delay_us,
-        inbox: member.server().map_or(0, |server| server.inbox_len()),
+        queued_inputs: member.server().map_or(0, |server| server.inbox_len()),
         clock_rate_ppm: settings.clock.0,
         clock_offset_us: member.clock().offset(world.now()),
         disk_stalled: settings.stalled,
         disk_slow: max_us(disk) > max_us(default),
-        unsynced: unsynced_entry_count(member),
-        expired,
-        failure: member.failure().map(str::to_owned),
+        unsynced_entries: unsynced_entry_count(member),
+        has_expired_certificates,
+        startup_error: member.failure().map(str::to_owned),
     }
 }
 
@@ -90,7 +92,7 @@ pub fn faulty_links(world: &World) -> Vec<LinkView> {
     });
     let faulty = all.filter(|(.., link, refused)| *refused || !link.has_default_settings());
     faulty
-        .map(|(from, to, link, refused)| {
+        .map(|(from, to, link, is_tls_rejected)| {
             let settings = link.settings();
             let options = &settings.options;
             let delay = (options.latency_us, options.jitter_us);
@@ -99,7 +101,7 @@ pub fn faulty_links(world: &World) -> Vec<LinkView> {
             let (loss, twice) = (options.loss_ppm, options.duplicate_ppm);
             let labels = [
                 settings.cut.then(|| tr!("state.cut").to_owned()),
-                refused.then(|| tr!("state.expired").to_owned()),
+                is_tls_rejected.then(|| tr!("state.expired").to_owned()),
                 settings.held.then(|| tr!("state.held").to_owned()),
                 (loss > 0).then(|| tr!("state.loses", share = format_percent(loss))),
                 (twice > 0).then(|| tr!("state.doubles", share = format_percent(twice))),
@@ -110,7 +112,7 @@ pub fn faulty_links(world: &World) -> Vec<LinkView> {
                 from,
                 to,
                 cut: settings.cut,
-                refused,
+                is_tls_rejected,
                 held: settings.held,
                 loss_ppm: options.loss_ppm,
                 duplicate_ppm: options.duplicate_ppm,
@@ -124,12 +126,12 @@ pub fn faulty_links(world: &World) -> Vec<LinkView> {
 impl LinkView {
     /// Returns whether the link is cut and has no other fault.
     pub fn is_only_cut(&self) -> bool {
-        self.cut && !self.refused && !self.has_delivery_fault()
+        self.cut && !self.is_tls_rejected && !self.has_delivery_fault()
     }
 
     /// Returns whether an expired certificate is the link's only fault.
     pub fn is_only_refused(&self) -> bool {
-        self.refused && !self.cut && !self.has_delivery_fault()
+        self.is_tls_rejected && !self.cut && !self.has_delivery_fault()
     }
 
     fn has_delivery_fault(&self) -> bool {
@@ -167,7 +169,7 @@ mod tests {
                 from: Address::Member(NodeId(1)),
                 to: Address::Member(NodeId(2)),
                 cut: faults & 1 != 0,
-                refused: faults & 2 != 0,
+                is_tls_rejected: faults & 2 != 0,
                 held: faults & 4 != 0,
                 loss_ppm: faults & 8,
                 duplicate_ppm: faults & 16,

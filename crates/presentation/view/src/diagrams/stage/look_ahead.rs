@@ -2,7 +2,7 @@
 //! instead of at the next render.
 
 use crate::facts::flights::{MessageLabeller, labelled_flight};
-use crate::model::frame::FlightView;
+use crate::model::frame::InFlightMessageView;
 use crate::model::member_names::Names;
 use crate::model::members::running_nodes;
 use quorum_cluster::{OperationId, World};
@@ -14,7 +14,7 @@ use quorum_timeline::Session;
 #[derive(Clone, PartialEq, Debug, Default)]
 pub struct LookAhead {
     /// The messages that will be sent, in the order of their ids.
-    pub flights: Vec<FlightView>,
+    pub messages: Vec<InFlightMessageView>,
     /// The time of the next change to any member's role, term or received votes, or `None` if no change is predicted.
     pub next_election_change: Option<SimTime>,
     /// The time of the next change to any last log index or commit index, or to the set of pending client requests.
@@ -24,7 +24,7 @@ pub struct LookAhead {
 /// The maximum number of simulation steps to look ahead. More would block the UI, and show too many messages to follow.
 const MAX_STEPS: u64 = 400;
 
-pub(crate) fn look_ahead_with(session: &Session, us: u64, label: MessageLabeller) -> LookAhead {
+pub(crate) fn look_ahead(session: &Session, us: u64, label: MessageLabeller) -> LookAhead {
     let (mut look_ahead, names) = (LookAhead::default(), Names::from_world(session.world()));
     let elections = election_states(session.world());
     let progress = indexes_and_pending_requests(session.world());
@@ -35,7 +35,7 @@ pub(crate) fn look_ahead_with(session: &Session, us: u64, label: MessageLabeller
             if flight.0.0 >= next {
                 next = flight.0.0 + 1;
                 let view = labelled_flight(flight, world, &names, label);
-                look_ahead.flights.push(view);
+                look_ahead.messages.push(view);
             }
         }
         if look_ahead.next_election_change.is_none() && election_states(world) != elections {

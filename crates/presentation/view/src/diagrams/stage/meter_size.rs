@@ -43,7 +43,7 @@ impl QuorumMeterSize {
     }
 
     /// Returns the width and height that this empty meter needs for one row of slots, or for up to `candidates`.
-    pub(super) fn room_for(&self, candidates: usize) -> (f64, f64) {
+    pub(super) fn required_size(&self, candidates: usize) -> (f64, f64) {
         let rows = candidates
             .min(MAX_CANDIDATE_ROWS)
             .max(candidates.div_ceil(2));

@@ -16,4 +16,4 @@ pub mod playground_layout;
 pub mod side_letters;
 
 pub use look_ahead::LookAhead;
-pub use partition_draft::CutDraft;
+pub use partition_draft::SideAssignment;

@@ -6,21 +6,21 @@ use quorum_raft::NodeId;
 
 /// A network partition that the user is editing and has not applied yet.
 #[derive(Clone, PartialEq, Eq, Debug, Default)]
-pub struct CutDraft {
+pub struct SideAssignment {
     /// The number of groups that members can be assigned to. Some may be empty.
-    pub groups: usize,
+    pub group_count: usize,
     /// Each member, with the zero-based index of its group.
     pub members: Vec<(NodeId, usize)>,
     /// The non-voting members.
     pub learners: Vec<NodeId>,
 }
 
-impl CutDraft {
+impl SideAssignment {
     /// Returns the initial draft: the current `groups` if the network is partitioned, or else a partition that splits
     /// off the largest minority of the voters.
-    pub fn initial(ids: &[NodeId], learners: &[NodeId], groups: &[Vec<NodeId>]) -> CutDraft {
-        let draft = |groups, group_of: &dyn Fn(&NodeId) -> usize| CutDraft {
-            groups,
+    pub fn initial(ids: &[NodeId], learners: &[NodeId], groups: &[Vec<NodeId>]) -> SideAssignment {
+        let draft = |group_count, group_of: &dyn Fn(&NodeId) -> usize| SideAssignment {
+            group_count,
             members: ids.iter().map(|id| (*id, group_of(id))).collect(),
             learners: learners.to_vec(),
         };
@@ -40,7 +40,7 @@ impl CutDraft {
     /// Replaces the groups with the non-empty `sides`. A member that none of them has joins the first.
     pub fn set_sides(&mut self, sides: &[Vec<NodeId>]) {
         let sides = sides.iter().filter(|side| !side.is_empty());
-        self.groups = sides.clone().count().max(1);
+        self.group_count = sides.clone().count().max(1);
         for (id, group) in &mut self.members {
             *group = sides
                 .clone()
@@ -76,23 +76,23 @@ impl CutDraft {
     pub fn voter_counts(&self) -> Vec<usize> {
         let votes = |id: &NodeId| !self.learners.contains(id);
         let count = |group| self.group_members(group).into_iter().filter(votes).count();
-        (0..self.groups).map(count).collect()
+        (0..self.group_count).map(count).collect()
     }
 
     /// Returns the members of each non-empty group.
     pub fn sides(&self) -> Vec<Vec<NodeId>> {
-        let groups = (0..self.groups).map(|group| self.group_members(group));
+        let groups = (0..self.group_count).map(|group| self.group_members(group));
         groups.filter(|group| !group.is_empty()).collect()
     }
 
     /// Returns the links that the partition would cut, as `(sender, receiver)` pairs. `Direction::Both` cuts all links
     /// between groups, `There` only those that leave the first group, and `Back` only those that enter the first group.
-    pub fn links_to_cut(&self, way: Direction) -> Vec<(Address, Address)> {
+    pub fn links_to_cut(&self, direction: Direction) -> Vec<(Address, Address)> {
         let ends = self.members.iter();
         let pairs = ends.flat_map(|from| self.members.iter().map(move |to| (from, to)));
         let is_cut = |((_, from), (_, to)): &(&(_, usize), &(_, usize))| {
             from != to
-                && match way {
+                && match direction {
                     Direction::Both => true,
                     Direction::Forward => *from == 0,
                     Direction::Reverse => *to == 0,
@@ -118,8 +118,8 @@ mod tests {
         ids.into_iter().map(NodeId).collect()
     }
 
-    fn proposed(members: u64) -> CutDraft {
-        CutDraft::initial(&ids(1..=members), &[], &[ids(1..=members)])
+    fn proposed(members: u64) -> SideAssignment {
+        SideAssignment::initial(&ids(1..=members), &[], &[ids(1..=members)])
     }
 
     #[test]
@@ -133,13 +133,13 @@ mod tests {
     #[test]
     fn existing_partition_is_proposed_unchanged() {
         let groups = [ids([1, 5]), ids([2]), ids([3, 4])];
-        let draft = CutDraft::initial(&ids(1..=5), &[], &groups);
+        let draft = SideAssignment::initial(&ids(1..=5), &[], &groups);
         assert_eq!(draft.sides(), groups);
     }
 
     #[test]
     fn learners_do_not_count_towards_group_sizes() {
-        let mut draft = CutDraft::initial(&ids(1..=6), &ids([1]), &[ids(1..=6)]);
+        let mut draft = SideAssignment::initial(&ids(1..=6), &ids([1]), &[ids(1..=6)]);
         assert_eq!(draft.sides(), [ids([1, 4, 5, 6]), ids([2, 3])]);
         assert_eq!(draft.voter_counts(), [3, 2]);
         draft.move_member(NodeId(1), Some(NodeId(2)));

@@ -83,20 +83,20 @@ pub fn has_partial_cuts(groups: &[Vec<NodeId>], links: &[LinkView]) -> bool {
 pub fn groups_after_drag(
     groups: &[Vec<NodeId>],
     run: &[NodeId],
-    behind: &[NodeId],
+    isolated_members: &[NodeId],
 ) -> Vec<Vec<NodeId>> {
     let is_source = |group: &Vec<NodeId>| run.first().is_some_and(|first| group.contains(first));
     let source = groups.iter().position(is_source);
     let others = (0..groups.len()).filter(|index| Some(*index) != source);
     let largest = others.rev().max_by_key(|index| groups[*index].len());
     let regroup = |(index, group): (usize, &Vec<NodeId>)| {
-        let stays = |id: &&NodeId| !behind.contains(id) && !run.contains(id);
+        let stays = |id: &&NodeId| !isolated_members.contains(id) && !run.contains(id);
         let mut next: Vec<NodeId> = group.iter().filter(stays).copied().collect();
         if Some(index) == source {
-            next.extend(behind);
+            next.extend(isolated_members);
         }
         if Some(index) == largest {
-            next.extend(run.iter().filter(|id| !behind.contains(id)));
+            next.extend(run.iter().filter(|id| !isolated_members.contains(id)));
         }
         next.shared_sort();
         next
@@ -149,10 +149,10 @@ pub fn points_after_drag(points: &[Point], grabbed: Point, to: Point) -> Vec<Poi
     let nearest = (0..points.len()).min_by(|a, b| {
         f64::total_cmp(&points[*a].distance(grabbed), &points[*b].distance(grabbed))
     });
-    let grip = nearest.unwrap_or(0) as f64 / last;
+    let grab_fraction = nearest.unwrap_or(0) as f64 / last;
     let weight = |index: usize| {
-        let away = (index as f64 / last - grip).abs();
-        1.0 - away * (grip - 0.5).abs() * 2.0
+        let away = (index as f64 / last - grab_fraction).abs();
+        1.0 - away * (grab_fraction - 0.5).abs() * 2.0
     };
     let moved = points.iter().enumerate().map(|(index, point)| {
         let share = weight(index);

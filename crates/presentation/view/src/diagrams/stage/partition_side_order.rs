@@ -59,7 +59,7 @@ mod tests {
     fn partition(session: &mut Session, sides: &[&[u64]]) -> Vec<Vec<NodeId>> {
         let groups = sides.iter().map(|side| ids(side)).collect();
         session.act(Action::Partition { groups }).unwrap();
-        frame(session).sides
+        frame(session).partition_sides
     }
 
     #[test]
@@ -73,7 +73,11 @@ mod tests {
         ] {
             assert_eq!(partition(&mut session, &[a, b]), [ids(a), ids(b)]);
         }
-        assert_eq!(frame(&session).groups[0], ids(&[1, 2, 4, 5]), "the largest");
+        assert_eq!(
+            frame(&session).partition_groups[0],
+            ids(&[1, 2, 4, 5]),
+            "the largest"
+        );
     }
 
     #[test]
@@ -89,12 +93,12 @@ mod tests {
         partition(&mut session, &[&[1, 2], &[3, 4, 5]]);
         let links = Links::Of(NodeId(4));
         session.act(Action::CutLinks { links }).unwrap();
-        let sides = frame(&session).sides;
+        let sides = frame(&session).partition_sides;
         assert_eq!(sides, [ids(&[1, 2]), ids(&[3, 5]), ids(&[4])]);
         session.act(Action::Heal).unwrap();
         let links = Links::Of(NodeId(1));
         session.act(Action::CutLinks { links }).unwrap();
-        let sides = frame(&session).sides;
+        let sides = frame(&session).partition_sides;
         assert_eq!(sides, [ids(&[2, 3, 4, 5]), ids(&[1])]);
     }
 
@@ -105,8 +109,8 @@ mod tests {
         let cut = Action::Partition { groups }.during(1_000_000);
         let time = session.now().after(500_000);
         session.act(cut.at(time)).unwrap();
-        assert_eq!(frame(&session).sides.len(), 1);
+        assert_eq!(frame(&session).partition_sides.len(), 1);
         session.advance(600_000);
-        assert_eq!(frame(&session).sides[0], ids(&[1]));
+        assert_eq!(frame(&session).partition_sides[0], ids(&[1]));
     }
 }

@@ -34,26 +34,30 @@ pub fn layout_members_with_roles(
     size: (f64, f64),
     reserved: &[Rect],
 ) -> StageLayout {
-    let usual = layout_members(ids, size, reserved);
-    if usual.fits_key_name() {
-        return usual;
+    let default_layout = layout_members(ids, size, reserved);
+    if default_layout.fits_key_name() {
+        return default_layout;
     }
-    StageLayout::small_ring_with_roles(ids, size, reserved, usual.radius)
+    StageLayout::small_ring_with_roles(ids, size, reserved, default_layout.radius)
         .or_else(|| {
             reserved
                 .is_empty()
-                .then(|| ring_beside_meter(ids, &usual))?
+                .then(|| ring_beside_meter(ids, &default_layout))?
         })
-        .unwrap_or(usual)
+        .unwrap_or(default_layout)
 }
 
 /// Returns a narrower ring if `usual` leaves no room for the quorum meter, as above a lesson's log on a phone.
-fn ring_beside_meter(ids: &[NodeId], usual: &StageLayout) -> Option<StageLayout> {
-    first_side_without_meter(&layout_partition(usual, &[], &[]))?;
-    let room = usual.quorum_meter_size(1).width + 4.0;
-    let mut ring = layout_members(ids, (usual.width - room, usual.height), &[]);
-    ring.width = usual.width;
-    (ring.radius >= usual.radius - 2.0 && ring.fits_values()).then_some(ring)
+fn ring_beside_meter(ids: &[NodeId], default_layout: &StageLayout) -> Option<StageLayout> {
+    first_side_without_meter(&layout_partition(default_layout, &[], &[]))?;
+    let room = default_layout.quorum_meter_size(1).width + 4.0;
+    let mut ring = layout_members(
+        ids,
+        (default_layout.width - room, default_layout.height),
+        &[],
+    );
+    ring.width = default_layout.width;
+    (ring.radius >= default_layout.radius - 2.0 && ring.fits_values()).then_some(ring)
 }
 
 /// Divides the stage among the `sides` of a partition, and places the meters and labels where they cover nothing.

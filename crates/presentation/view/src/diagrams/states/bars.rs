@@ -22,9 +22,9 @@ const MAX_NAME_CHARS: usize = 12;
 pub enum SegmentKind {
     /// The time until a member wins the term, or else until the next term starts.
     Election,
-    Led,
+    Leadership,
     /// The time after the leader has stepped down or stopped.
-    Vacant,
+    Leaderless,
     /// Several terms for which there is no room.
     Collapsed,
 }
@@ -54,7 +54,7 @@ pub struct Bar {
 
 /// The time for which a member acts as the leader of a term after the next one has started.
 #[derive(Clone, PartialEq, Debug)]
-pub struct Tail {
+pub struct StaleLeaderSpan {
     pub term: Term,
     pub member: NodeId,
     /// The tail runs along the left and the bottom edge.
@@ -69,13 +69,13 @@ pub struct TermsTimeline {
     /// The legend, or a note that there is no term yet.
     pub legend: Label,
     pub bars: Vec<Bar>,
-    pub tails: Vec<Tail>,
+    pub stale_leader_spans: Vec<StaleLeaderSpan>,
     /// The part of the bars that is after the playhead. Its left edge is the playhead.
-    pub future: Rect,
+    pub after_playhead: Rect,
 }
 
 /// A bar before it has a place.
-struct Draft {
+struct UnplacedBar {
     term: Option<Term>,
     title: String,
     segments: Vec<Segment>,
@@ -102,9 +102,9 @@ impl TermsTimeline {
             until,
             names,
         };
-        let kept = terms.uncollapsed(now, area.width());
+        let kept = terms.uncollapsed_indexes(now, area.width());
         let track = Rect::sized(area.left, area.top + BAR_TOP, area.width(), BAR_HEIGHT);
-        let bars = place_bars(terms.drafts(&kept), track);
+        let bars = place_bars(terms.unplaced_bars(&kept), track);
         let heading = Rect::sized(area.left, area.top, area.width(), TITLE_HEIGHT);
         let title = Label::plain(tr!("states.terms"), heading, 14.0, Align::Start);
         let beside_title = Rect::between(
@@ -120,8 +120,8 @@ impl TermsTimeline {
             } else {
                 Label::plain(tr!("states.legend"), beside_title, FONT_SIZE, Align::End)
             },
-            tails: terms.tails(&kept, &bars, now, track),
-            future: Rect::between(
+            stale_leader_spans: terms.stale_leader_spans(&kept, &bars, now, track),
+            after_playhead: Rect::between(
                 if now < until {
                     x_at(&bars, now, track)
                 } else {
@@ -146,7 +146,7 @@ impl Terms<'_> {
 
     /// Returns the ascending indexes of the records that get a bar: the last one, the one at the playhead, those
     /// with an active leader, and as many of the latest as fit.
-    fn uncollapsed(&self, now: Position, width: f64) -> Vec<usize> {
+    fn uncollapsed_indexes(&self, now: Position, width: f64) -> Vec<usize> {
         let at_playhead = self.records.partition_point(|it| it.start.step <= now.step);
         let is_required = |index: &usize| {
             let is_led = self.records[*index]
@@ -157,7 +157,7 @@ impl Terms<'_> {
         };
         let mut kept: Vec<usize> = (0..self.records.len()).filter(is_required).collect();
         let mut used: f64 = self
-            .drafts(&kept)
+            .unplaced_bars(&kept)
             .iter()
             .map(|it| it.min_width() + GAP)
             .sum();
@@ -166,11 +166,12 @@ impl Terms<'_> {
             // The record is the last of a collapsed range, which becomes shorter.
             let first = at.checked_sub(1).map_or(0, |it| kept[it] + 1);
             let rest = if first < index {
-                self.collapsed(first, index - 1).min_width() + GAP
+                self.collapsed_bar(first, index - 1).min_width() + GAP
             } else {
                 0.0
             };
-            used += rest + self.draft(index).min_width() - self.collapsed(first, index).min_width();
+            used += rest + self.unplaced_bar(index).min_width()
+                - self.collapsed_bar(first, index).min_width();
             if used > width + GAP {
                 break;
             }
@@ -179,17 +180,17 @@ impl Terms<'_> {
         kept
     }
 
-    fn drafts(&self, kept: &[usize]) -> Vec<Draft> {
+    fn unplaced_bars(&self, kept: &[usize]) -> Vec<UnplacedBar> {
         let (mut drafts, mut next) = (Vec::new(), 0);
         for index in kept {
-            drafts.extend((next < *index).then(|| self.collapsed(next, index - 1)));
-            drafts.push(self.draft(*index));
+            drafts.extend((next < *index).then(|| self.collapsed_bar(next, index - 1)));
+            drafts.push(self.unplaced_bar(*index));
             next = index + 1;
         }
         drafts
     }
 
-    fn collapsed(&self, first: usize, last: usize) -> Draft {
+    fn collapsed_bar(&self, first: usize, last: usize) -> UnplacedBar {
         let (from, to) = (&self.records[first], &self.records[last]);
         let title = if first == last {
             tr!("value.term", term = from.term)
@@ -204,17 +205,17 @@ impl Terms<'_> {
             true,
         );
         segment.description.clone_from(&title);
-        Draft {
+        UnplacedBar {
             term: None,
             title,
             segments: vec![segment],
         }
     }
 
-    fn draft(&self, index: usize) -> Draft {
+    fn unplaced_bar(&self, index: usize) -> UnplacedBar {
         let (record, end) = (&self.records[index], self.end_of(index));
         let is_last = index + 1 == self.records.len();
-        let election = match &record.split {
+        let election = match &record.split_vote_counts {
             Some(counts) if counts.len() <= 3 => {
                 let counts: Vec<String> = counts.iter().map(usize::to_string).collect();
                 tr!("states.split-votes", votes = counts.join("–"))
@@ -257,17 +258,15 @@ impl Terms<'_> {
             };
             let lost = lost.filter(|it| is_last || *it < end);
             segments.push(Segment::new(
-                SegmentKind::Led,
+                SegmentKind::Leadership,
                 elected,
                 lost.unwrap_or(end),
                 text,
                 true,
             ));
-            segments.extend(
-                lost.map(|it| {
-                    Segment::new(SegmentKind::Vacant, it, end, ending.to_owned(), is_last)
-                }),
-            );
+            segments.extend(lost.map(|it| {
+                Segment::new(SegmentKind::Leaderless, it, end, ending.to_owned(), is_last)
+            }));
         }
         for segment in &mut segments {
             segment.description = tr!(
@@ -277,7 +276,7 @@ impl Terms<'_> {
                 text = segment.text
             );
         }
-        Draft {
+        UnplacedBar {
             term: Some(record.term),
             title: tr!("value.term", term = record.term),
             segments,
@@ -285,8 +284,14 @@ impl Terms<'_> {
     }
 
     /// Returns the tails of the `kept` terms. Only one has a label: the latest that has started, or one that lasts.
-    fn tails(&self, kept: &[usize], bars: &[Bar], now: Position, track: Rect) -> Vec<Tail> {
-        let (mut tails, mut labelled) = (Vec::<Tail>::new(), None);
+    fn stale_leader_spans(
+        &self,
+        kept: &[usize],
+        bars: &[Bar],
+        now: Position,
+        track: Rect,
+    ) -> Vec<StaleLeaderSpan> {
+        let (mut tails, mut labelled) = (Vec::<StaleLeaderSpan>::new(), None);
         let own_bars = bars.iter().filter(|it| it.term.is_some());
         for (index, bar) in kept
             .iter()
@@ -306,11 +311,14 @@ impl Terms<'_> {
                     .is_some_and(|it| it.rect.right > left && it.rect.height() < 8.0);
                 let (member, term) = (self.names.member(leader.member), record.term);
                 let has_started = end.max(leader.from).step <= now.step;
-                let lasts = has_started && leader.contains(now);
-                if lasts || has_started && labelled.is_none_or(|(_, lasts): (usize, bool)| !lasts) {
-                    labelled = Some((tails.len(), lasts));
+                let is_ongoing = has_started && leader.contains(now);
+                if is_ongoing
+                    || has_started
+                        && labelled.is_none_or(|(_, is_ongoing): (usize, bool)| !is_ongoing)
+                {
+                    labelled = Some((tails.len(), is_ongoing));
                 }
-                tails.push(Tail {
+                tails.push(StaleLeaderSpan {
                     term,
                     member: leader.member,
                     rect: Rect::sized(
@@ -320,7 +328,7 @@ impl Terms<'_> {
                         if is_crossed { 9.0 } else { 5.0 },
                     ),
                     label: None,
-                    description: if lasts {
+                    description: if is_ongoing {
                         tr!("states.tail", member = member, term = term)
                     } else {
                         tr!("states.past-tail", member = member, term = term)
@@ -395,7 +403,7 @@ impl Segment {
     }
 }
 
-impl Draft {
+impl UnplacedBar {
     fn segments_width(&self) -> f64 {
         self.segments.iter().map(Segment::min_width).sum()
     }
@@ -406,9 +414,9 @@ impl Draft {
     }
 }
 
-fn place_bars(drafts: Vec<Draft>, track: Rect) -> Vec<Bar> {
+fn place_bars(drafts: Vec<UnplacedBar>, track: Rect) -> Vec<Bar> {
     let room = track.width() - GAP * drafts.len().saturating_sub(1) as f64;
-    let needed: f64 = drafts.iter().map(Draft::min_width).sum();
+    let needed: f64 = drafts.iter().map(UnplacedBar::min_width).sum();
     let weights: f64 = drafts
         .iter()
         .flat_map(|it| &it.segments)
@@ -416,7 +424,7 @@ fn place_bars(drafts: Vec<Draft>, track: Rect) -> Vec<Bar> {
         .sum();
     let (shrink, per_weight) = ((room / needed).min(1.0), (room - needed).max(0.0) / weights);
     let mut x = track.left;
-    let place = |mut draft: Draft| {
+    let place = |mut draft: UnplacedBar| {
         let (left, stretch) = (x, shrink * draft.min_width() / draft.segments_width());
         for segment in &mut draft.segments {
             segment.rect = Rect::sized(

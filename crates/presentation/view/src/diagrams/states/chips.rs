@@ -1,6 +1,8 @@
 //! The members' chips, arranged in the boxes of their roles. Chips shrink as a box fills, but not their names on a slide.
 
-use super::chip_size::{FULL_NAME_SIZE, GAP, LeastNameSize, NAME_SHARE, ONE_LINE_SIZE, WIDTH_EM};
+use super::chip_size::{
+    FULL_NAME_FONT_SIZE, GAP, MinNameFontSize, NAME_SHARE, ONE_LINE_SIZE, WIDTH_EM,
+};
 use super::layout::Layout;
 use super::transitions::{RoleHistory, role_title};
 use crate::diagrams::figure::{Align, Label, text_width};
@@ -25,7 +27,7 @@ pub struct Chip {
     pub term: Term,
     pub is_learner: bool,
     /// Whether the member made the latest move.
-    pub has_moved: bool,
+    pub has_changed_role: bool,
     pub rect: Rect,
     /// The labels, relative to the chip's top left corner.
     pub name: Label,
@@ -42,7 +44,7 @@ pub(super) fn place_chips(
     replication: &ReplicationView,
     history: &RoleHistory,
 ) -> Vec<Chip> {
-    let least = layout.least_name_size;
+    let min_name_font_size = layout.min_name_font_size;
     let notes = |member: &MemberView| notes(member, world, replication);
     let place = |member: &&MemberView| {
         let area = layout
@@ -52,9 +54,9 @@ pub(super) fn place_chips(
             .content;
         let others = || members.iter().filter(|it| it.role == member.role);
         let has_notes = others().any(|it| !notes(it).is_empty());
-        let (columns, mut cell) = grid(area, others().count(), has_notes, least);
+        let (columns, mut cell) = grid(area, others().count(), has_notes, min_name_font_size);
         if member.role == RoleView::Crashed {
-            cell.0 = cell.0.min(MAX_CRASHED_WIDTH * least.zoom());
+            cell.0 = cell.0.min(MAX_CRASHED_WIDTH * min_name_font_size.zoom());
         }
         let index = others().position(|it| it.id == member.id)?;
         let (column, row) = ((index % columns) as f64, (index / columns) as f64);
@@ -68,7 +70,7 @@ pub(super) fn place_chips(
             member,
             &notes(member),
             rect,
-            least,
+            min_name_font_size,
             names,
             history,
         ))
@@ -77,30 +79,35 @@ pub(super) fn place_chips(
 }
 
 /// Returns the number of columns for `count` chips, and the size of a cell with its gap. Prefers few columns.
-fn grid(area: Rect, count: usize, has_notes: bool, least: LeastNameSize) -> (usize, (f64, f64)) {
+fn grid(
+    area: Rect,
+    count: usize,
+    has_notes: bool,
+    min_name_font_size: MinNameFontSize,
+) -> (usize, (f64, f64)) {
     let grids = (1..=count).map(|columns| {
         let height = (area.height() + GAP) / count.div_ceil(columns) as f64;
         (
             columns,
             (
                 (area.width() + GAP) / columns as f64,
-                height.min(MAX_HEIGHT * least.zoom()),
+                height.min(MAX_HEIGHT * min_name_font_size.zoom()),
             ),
         )
     });
-    let fit = |(width, height): (f64, f64), wanted: (f64, f64)| {
-        ((width - GAP) / wanted.0).min((height - GAP) / wanted.1)
+    let fit = |(width, height): (f64, f64), required_size: (f64, f64)| {
+        ((width - GAP) / required_size.0).min((height - GAP) / required_size.1)
     };
-    let fitting = |wanted| grids.clone().find(|it| fit(it.1, wanted) >= 1.0);
+    let fitting = |required_size| grids.clone().find(|it| fit(it.1, required_size) >= 1.0);
     // A number and a short term need less width than a name.
     let most_readable = || {
         grids
             .clone()
             .max_by(|a, b| fit(a.1, (44.0, 16.0)).total_cmp(&fit(b.1, (44.0, 16.0))))
     };
-    let best = fitting(least.chip_size(2))
+    let best = fitting(min_name_font_size.chip_size(2))
         .filter(|_| has_notes)
-        .or_else(|| fitting(least.chip_size(1)));
+        .or_else(|| fitting(min_name_font_size.chip_size(1)));
     best.or_else(most_readable).unwrap_or((1, ONE_LINE_SIZE))
 }
 
@@ -154,16 +161,17 @@ impl Chip {
         member: &MemberView,
         notes: &[String],
         rect: Rect,
-        least: LeastNameSize,
+        min_name_font_size: MinNameFontSize,
         names: &Names,
         history: &RoleHistory,
     ) -> Chip {
         // A slide's names need nearly all of a narrow chip.
-        let is_narrow = rect.width() < least.0 * (WIDTH_EM + 1.0);
+        let is_narrow = rect.width() < min_name_font_size.0 * (WIDTH_EM + 1.0);
         let padding = (rect.width() * if is_narrow { 0.05 } else { 0.08 }).min(12.0);
         let width = rect.width() - 2.0 * padding;
         let fits_below = |text: &String| {
-            rect.height() >= least.chip_size(2).1 && text_width(text, 10.0) <= rect.width() - 4.0
+            rect.height() >= min_name_font_size.chip_size(2).1
+                && text_width(text, 10.0) <= rect.width() - 4.0
         };
         let note = (1..=notes.len())
             .rev()
@@ -181,9 +189,9 @@ impl Chip {
         );
         let font_size = (line.height() * 0.68)
             .min(rect.width() / WIDTH_EM)
-            .clamp(10.0, FULL_NAME_SIZE)
+            .clamp(10.0, FULL_NAME_FONT_SIZE)
             .floor()
-            .max(least.0);
+            .max(min_name_font_size.0);
         let term_size = (font_size - 2.0).max(10.0);
         let (term, short_term) = (
             tr!("value.term", term = member.term),
@@ -205,7 +213,7 @@ impl Chip {
                 .map_or(0.0, |it| text_width(it, term_size) + 1.0);
         let name = short_name(member, names, name_width / font_size);
         let role = match member.role {
-            RoleView::Crashed => member.note.to_owned(),
+            RoleView::Crashed => member.status_label.to_owned(),
             role => role_title(role).to_ascii_lowercase(),
         };
         let facts = [&member.name, &role, &term].into_iter().chain(notes);
@@ -214,7 +222,7 @@ impl Chip {
             role: member.role,
             term: member.term,
             is_learner: member.learner,
-            has_moved: history.moved.contains(&member.id),
+            has_changed_role: history.changed_members.contains(&member.id),
             rect,
             name: Label::plain(
                 &name,
@@ -239,7 +247,7 @@ impl Chip {
                         rect.width() - 2.0,
                         rect.height() - 1.0,
                     ),
-                    (11.0 * least.zoom()).floor(),
+                    (11.0 * min_name_font_size.zoom()).floor(),
                     Align::Middle,
                 )
             }),

@@ -1,6 +1,6 @@
 //! The places of the boxes, the arrows and their labels: in a row, or stacked if that can be drawn larger.
 
-use super::chip_size::{FULL_NAME_SIZE, LeastNameSize};
+use super::chip_size::{FULL_NAME_FONT_SIZE, MinNameFontSize};
 use super::{Transition, Viewport, bars, role_view};
 use crate::diagrams::figure::Align::{self, End, Middle, Start};
 use crate::diagrams::stage::geometry::{Point, Rect};
@@ -15,7 +15,7 @@ const UNSCALED_SIZE: (f64, f64) = (820.0, 440.0);
 const MIN_SCALE: f64 = 0.8;
 /// The scales that a slide tries, in percent. Below them, full-size names would leave the other labels too small.
 const SLIDE_SCALES: RangeInclusive<u8> = 65..=100;
-const TRAY_HEIGHT: f64 = 26.0;
+const CRASHED_BOX_HEIGHT: f64 = 26.0;
 /// The height of a loop above its box.
 const LOOP_HEIGHT: f64 = 22.0;
 /// The height of an arrow that runs past several boxes, with its label.
@@ -47,7 +47,7 @@ pub(super) struct Layout {
     pub scale: f64,
     /// The font size of the arrows' labels.
     pub font_size: f64,
-    pub least_name_size: LeastNameSize,
+    pub min_name_font_size: MinNameFontSize,
     /// The boxes in the order of an election, and then the tray.
     pub boxes: Vec<BoxPlace>,
     pub routes: Vec<Route>,
@@ -58,11 +58,11 @@ pub(super) struct Layout {
 
 /// The contents that the layout needs room for.
 #[derive(Clone, Copy)]
-struct Needs<'a> {
+struct LayoutRequirements<'a> {
     transitions: &'a [Transition],
     roles: &'static [Role],
     members: usize,
-    least_name_size: LeastNameSize,
+    min_name_font_size: MinNameFontSize,
 }
 
 impl Layout {
@@ -73,36 +73,36 @@ impl Layout {
         } else {
             &[Follower, Candidate, Leader]
         };
-        let needs = Needs {
+        let requirements = LayoutRequirements {
             transitions,
             roles,
             members,
-            least_name_size: LeastNameSize::default(),
+            min_name_font_size: MinNameFontSize::default(),
         };
         let (width, height) = (viewport.size.0.max(1.0), viewport.size.1.max(1.0));
         let scale_to = |size: (f64, f64)| (width / size.0).min(height / size.1);
         if viewport.is_slide
-            && let Some(layout) = needs.on_slide(width, height)
+            && let Some(layout) = requirements.on_slide(width, height)
         {
             return layout;
         }
-        let (row, stack) = (needs.row_size(), needs.stack_size());
+        let (row, stack) = (requirements.row_size(), requirements.stack_size());
         let is_stacked =
             scale_to(stack).min(1.0) > scale_to(row) || viewport.can_scroll && width < row.0 * 0.7;
-        let least = if is_stacked { stack } else { row };
+        let min_size = if is_stacked { stack } else { row };
         let smallest = if viewport.can_scroll {
-            MIN_SCALE.min(width / least.0)
+            MIN_SCALE.min(width / min_size.0)
         } else {
             0.0
         };
-        let scale = scale_to(least)
+        let scale = scale_to(min_size)
             .min(scale_to(UNSCALED_SIZE).max(1.0))
             .max(smallest);
-        let (width, spare) = (width / scale, (height / scale - least.1).max(0.0));
+        let (width, spare_height) = (width / scale, (height / scale - min_size.1).max(0.0));
         let mut layout = if is_stacked {
-            needs.stacked(width, spare)
+            requirements.stacked(width, spare_height)
         } else {
-            needs.in_row(width, spare)
+            requirements.in_row(width, spare_height)
         };
         layout.scale = scale;
         layout
@@ -116,7 +116,7 @@ impl Layout {
             size: (width, terms.bottom + 2.0),
             scale: 1.0,
             font_size: 11.0,
-            least_name_size: LeastNameSize::default(),
+            min_name_font_size: MinNameFontSize::default(),
             boxes,
             routes,
             shared_label: None,
@@ -125,13 +125,13 @@ impl Layout {
     }
 }
 
-impl Needs<'_> {
+impl LayoutRequirements<'_> {
     fn has_pre_vote(&self) -> bool {
         self.roles.len() == 4
     }
 
     /// Returns the height of the lane above the boxes, which only an election without a pre-vote needs.
-    fn top_lane(&self) -> f64 {
+    fn top_lane_height(&self) -> f64 {
         if self.has_pre_vote() && self.transitions.contains(&SKIPS_PRE_VOTE) {
             LANE_HEIGHT
         } else {
@@ -163,9 +163,9 @@ type RouteParts = (Vec<(f64, f64)>, Rect, (Align, Align));
 
 // The boxes in a row.
 
-impl Needs<'_> {
+impl LayoutRequirements<'_> {
     /// Returns the number of lanes below the boxes, for the arrows back to the followers.
-    fn lanes(&self) -> f64 {
+    fn bottom_lane_count(&self) -> f64 {
         f64::from(
             1 + u8::from(self.has_pre_vote())
                 + u8::from(self.transitions.contains(&Transition::CHECK_QUORUM)),
@@ -175,16 +175,16 @@ impl Needs<'_> {
     fn row_box_height(&self) -> f64 {
         let columns = if self.members > 12 { 3 } else { 2 };
         (34.0 + 20.0 * self.members.div_ceil(columns) as f64)
-            .max(32.0 + self.least_name_size.column_height(self.members))
+            .max(32.0 + self.min_name_font_size.column_height(self.members))
             .max(if self.has_pre_vote() { 120.0 } else { 132.0 })
     }
 
-    fn row_tray_height(&self) -> f64 {
-        TRAY_HEIGHT.max(6.0 + self.least_name_size.column_height(1))
+    fn row_crashed_box_height(&self) -> f64 {
+        CRASHED_BOX_HEIGHT.max(6.0 + self.min_name_font_size.column_height(1))
     }
 
     fn row_size(&self) -> (f64, f64) {
-        let box_width = (self.least_name_size.chip_size(1).0 / 0.9).max(if self.members > 12 {
+        let box_width = (self.min_name_font_size.chip_size(1).0 / 0.9).max(if self.members > 12 {
             150.0
         } else {
             104.0
@@ -194,10 +194,14 @@ impl Needs<'_> {
         } else {
             3.0 * box_width + 260.0
         };
-        let arrows = self.top_lane() + LOOP_HEIGHT + 10.0 + 15.0 + self.lanes() * LANE_HEIGHT;
+        let arrows = self.top_lane_height()
+            + LOOP_HEIGHT
+            + 10.0
+            + 15.0
+            + self.bottom_lane_count() * LANE_HEIGHT;
         (
             width,
-            arrows + self.row_box_height() + self.row_tray_height() + bars::HEIGHT + 8.0,
+            arrows + self.row_box_height() + self.row_crashed_box_height() + bars::HEIGHT + 8.0,
         )
     }
 
@@ -205,31 +209,34 @@ impl Needs<'_> {
     fn on_slide(&self, width: f64, height: f64) -> Option<Layout> {
         SLIDE_SCALES.rev().find_map(|percent| {
             let scale = f64::from(percent) / 100.0;
-            let needs = Needs {
-                least_name_size: LeastNameSize(FULL_NAME_SIZE / scale),
+            let requirements = LayoutRequirements {
+                min_name_font_size: MinNameFontSize(FULL_NAME_FONT_SIZE / scale),
                 ..*self
             };
-            let (width, height, least) = (width / scale, height / scale, needs.row_size());
-            (width >= least.0 && height >= least.1).then(|| Layout {
+            let (width, height, min_size) =
+                (width / scale, height / scale, requirements.row_size());
+            (width >= min_size.0 && height >= min_size.1).then(|| Layout {
                 scale,
                 // A smaller drawing has wider gaps, in which the labels can keep their size.
                 font_size: (12.0 / scale).min(14.0).floor(),
-                least_name_size: needs.least_name_size,
-                ..needs.in_row(width, height - least.1)
+                min_name_font_size: requirements.min_name_font_size,
+                ..requirements.in_row(width, height - min_size.1)
             })
         })
     }
 
-    fn in_row(&self, width: f64, spare: f64) -> Layout {
+    fn in_row(&self, width: f64, spare_height: f64) -> Layout {
         let count = self.roles.len() as f64;
         let free = (width - self.row_size().0).min(400.0);
         let gap = if self.has_pre_vote() { 83.0 } else { 120.0 } + free * 0.4 / (count - 1.0);
         let box_width = (width - 2.0 * MARGIN - gap * (count - 1.0)) / count;
-        let wanted = 36.0 + 40.0 * self.members.max(3) as f64;
-        let grown = spare.min(wanted - self.row_box_height()).max(0.0);
-        let air = ((spare - grown) / 3.0).min(16.0);
+        let preferred_height = 36.0 + 40.0 * self.members.max(3) as f64;
+        let grown = spare_height
+            .min(preferred_height - self.row_box_height())
+            .max(0.0);
+        let extra_gap = ((spare_height - grown) / 3.0).min(16.0);
         let (top, height) = (
-            self.top_lane() + LOOP_HEIGHT + 10.0 + air,
+            self.top_lane_height() + LOOP_HEIGHT + 10.0 + extra_gap,
             self.row_box_height() + grown,
         );
         let mut boxes: Vec<BoxPlace> = self
@@ -246,31 +253,37 @@ impl Needs<'_> {
                 BoxPlace::with_title_above(*role, rect, 28.0, Middle)
             })
             .collect();
-        let tray_top = top + height + 15.0 + self.lanes() * LANE_HEIGHT + air;
-        let tray = Rect::between(
+        let crashed_box_top =
+            top + height + 15.0 + self.bottom_lane_count() * LANE_HEIGHT + extra_gap;
+        let crashed_box = Rect::between(
             MARGIN + 124.0,
-            tray_top,
+            crashed_box_top,
             width - MARGIN,
-            tray_top + self.row_tray_height(),
+            crashed_box_top + self.row_crashed_box_height(),
         );
-        let routes = self.routes(|it| self.route_in_row(it, &boxes, tray));
-        boxes.push(BoxPlace::tray(tray));
+        let routes = self.routes(|it| self.route_in_row(it, &boxes, crashed_box));
+        boxes.push(BoxPlace::crashed_box(crashed_box));
         Layout {
             font_size: 12.0,
             shared_label: self
                 .has_pre_vote()
                 .then(|| [PreCandidate, Candidate].map(|it| Transition::new(it, Follower))),
-            ..Layout::above_terms(width, 6.0 + air, boxes, routes)
+            ..Layout::above_terms(width, 6.0 + extra_gap, boxes, routes)
         }
     }
 
-    fn route_in_row(&self, transition: Transition, boxes: &[BoxPlace], tray: Rect) -> RouteParts {
+    fn route_in_row(
+        &self,
+        transition: Transition,
+        boxes: &[BoxPlace],
+        crashed_box: Rect,
+    ) -> RouteParts {
         let to = boxes[self.index_of(transition.to)].rect;
         let Some(role) = transition.from else {
-            let (x, y) = (to.left + 12.0, tray.top + 6.0);
+            let (x, y) = (to.left + 12.0, crashed_box.top + 6.0);
             return (
-                vec![(tray.left, y), (x, y), (x, to.bottom)],
-                Rect::between(to.left, y + 3.0, tray.left - 2.0, tray.bottom),
+                vec![(crashed_box.left, y), (x, y), (x, to.bottom)],
+                Rect::between(to.left, y + 3.0, crashed_box.left - 2.0, crashed_box.bottom),
                 (Start, Start),
             );
         };
@@ -353,7 +366,7 @@ impl Needs<'_> {
 
 // The boxes in a stack. The arrows back to the followers join on its right.
 
-impl Needs<'_> {
+impl LayoutRequirements<'_> {
     fn stacked_box_height(&self, role: Role) -> f64 {
         let rows = self.members.div_ceil(if self.members > 12 { 4 } else { 3 }) as f64;
         match role {
@@ -371,15 +384,15 @@ impl Needs<'_> {
             .sum();
         (
             STACKED_MIN_WIDTH,
-            self.top_lane() + boxes - STACKED_GAP + TRAY_HEIGHT + bars::HEIGHT + 18.0,
+            self.top_lane_height() + boxes - STACKED_GAP + CRASHED_BOX_HEIGHT + bars::HEIGHT + 18.0,
         )
     }
 
-    fn stacked(&self, width: f64, spare: f64) -> Layout {
+    fn stacked(&self, width: f64, spare_height: f64) -> Layout {
         let (box_width, count) = (width * 0.57 - MARGIN, self.roles.len() as f64);
         // The followers get two shares.
-        let grown = (spare / (count + 1.0)).min(24.0);
-        let mut top = self.top_lane() + 4.0;
+        let grown = (spare_height / (count + 1.0)).min(24.0);
+        let mut top = self.top_lane_height() + 4.0;
         let mut boxes: Vec<BoxPlace> = self
             .roles
             .iter()
@@ -395,9 +408,15 @@ impl Needs<'_> {
                 BoxPlace::with_title_above(*role, rect, 20.0, Start)
             })
             .collect();
-        let tray = Rect::sized(MARGIN, top - STACKED_GAP + 8.0, box_width, TRAY_HEIGHT);
-        let routes = self.routes(|it| self.route_in_stack(it, &boxes, tray, width - MARGIN + 4.0));
-        boxes.push(BoxPlace::tray(tray));
+        let crashed_box = Rect::sized(
+            MARGIN,
+            top - STACKED_GAP + 8.0,
+            box_width,
+            CRASHED_BOX_HEIGHT,
+        );
+        let routes =
+            self.routes(|it| self.route_in_stack(it, &boxes, crashed_box, width - MARGIN + 4.0));
+        boxes.push(BoxPlace::crashed_box(crashed_box));
         Layout::above_terms(width, 4.0, boxes, routes)
     }
 
@@ -406,13 +425,13 @@ impl Needs<'_> {
         &self,
         transition: Transition,
         boxes: &[BoxPlace],
-        tray: Rect,
+        crashed_box: Rect,
         right: f64,
     ) -> RouteParts {
         let to = boxes[self.index_of(transition.to)].rect;
         let from = transition
             .from
-            .map_or(tray, |it| boxes[self.index_of(it)].rect);
+            .map_or(crashed_box, |it| boxes[self.index_of(it)].rect);
         let (x, beside) = (from.right - 12.0, |top: f64| {
             Rect::sized(from.right - 2.0, top, right - from.right - 2.0, STACKED_GAP)
         });
@@ -516,7 +535,7 @@ impl BoxPlace {
         }
     }
 
-    fn tray(rect: Rect) -> BoxPlace {
+    fn crashed_box(rect: Rect) -> BoxPlace {
         const TITLE_WIDTH: f64 = 62.0;
         BoxPlace {
             role: RoleView::Crashed,

@@ -12,7 +12,7 @@ mod terms;
 mod tests;
 mod transitions;
 
-pub use bars::{Bar, Segment, SegmentKind, Tail, TermsTimeline};
+pub use bars::{Bar, Segment, SegmentKind, StaleLeaderSpan, TermsTimeline};
 pub use chips::Chip;
 pub use transitions::Transition;
 
@@ -58,7 +58,7 @@ pub struct Arrow {
     /// The conditions of the transition. `None` if the arrow joins one that has the same.
     pub label: Option<Label>,
     /// The term of the member that took the arrow, if that was the latest change.
-    pub taken: Option<Term>,
+    pub just_taken_term: Option<Term>,
     pub description: String,
 }
 
@@ -166,7 +166,7 @@ impl Arrow {
                 font_size,
                 route.label_align,
             )),
-            taken: change.map(|it| it.term),
+            just_taken_term: change.map(|it| it.term),
             description,
         }
     }

@@ -30,7 +30,7 @@ pub(super) struct TermRecord {
     /// The term's leaders. There are several only if a Raft rule is disabled, or if data was lost.
     pub leaders: Vec<Leadership>,
     /// The votes of each candidate, if the vote is split: a quorum has voted, but no candidate can get a quorum.
-    pub split: Option<Vec<usize>>,
+    pub split_vote_counts: Option<Vec<usize>>,
     /// Whether a member is still a candidate in this term.
     pub has_candidate: bool,
     /// The votes as `(voter, candidate)`, including the candidates' own.
@@ -76,7 +76,7 @@ pub(super) fn term_records(events: &[ElectionEvent]) -> Vec<TermRecord> {
             .for_each(|it| records[it].has_candidate = true);
     }
     for record in &mut records {
-        record.split = record.split_votes(&members);
+        record.split_vote_counts = record.split_votes(&members);
     }
     records
 }
@@ -139,7 +139,7 @@ fn apply(
                     term,
                     start: at,
                     leaders: Vec::new(),
-                    split: None,
+                    split_vote_counts: None,
                     has_candidate: false,
                     votes: Vec::new(),
                     voters,

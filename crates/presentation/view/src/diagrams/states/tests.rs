@@ -76,7 +76,7 @@ fn bars(view: &StatesView) -> Vec<String> {
 fn taken(view: &StatesView) -> Vec<&str> {
     view.arrows
         .iter()
-        .filter(|it| it.taken.is_some())
+        .filter(|it| it.just_taken_term.is_some())
         .map(|it| &it.description[..])
         .collect()
 }
@@ -135,24 +135,24 @@ fn replaced_leader_has_a_tail_until_it_sees_the_higher_term() {
         "infra1, leader, term 1, stale leader, partitioned"
     );
     assert_eq!(bars(&view)[0], "term 1: election | infra1 leads");
-    let tail = &view.terms.tails[0];
+    let tail = &view.terms.stale_leader_spans[0];
     assert_eq!(
         text(tail.label.as_ref().unwrap()),
         "infra1 still acts as the leader of term 1"
     );
-    assert!((tail.rect.right - view.terms.future.right).abs() < 0.01);
+    assert!((tail.rect.right - view.terms.after_playhead.right).abs() < 0.01);
 
     let view = draw(&run(&format!("{FAILOVER}\nheal\nwait 2s")));
     assert_eq!(
         taken(&view),
         ["From Leader to Follower: sees a higher term. This was the latest change, by infra1."]
     );
-    let tail = &view.terms.tails[0];
+    let tail = &view.terms.stale_leader_spans[0];
     assert_eq!(
         tail.description,
         "infra1 still acted as the leader of term 1"
     );
-    assert!(tail.rect.right < view.terms.future.right - 100.0);
+    assert!(tail.rect.right < view.terms.after_playhead.right - 100.0);
 }
 
 #[test]
@@ -160,7 +160,11 @@ fn crash_moves_the_leader_to_the_tray_and_leaves_its_term_without_a_leader() {
     let script = "start 3 members\nelect infra2\nwait 100ms\ncrash infra2\nwait 100ms";
     let view = draw(&run(script));
     assert_eq!(view.boxes.last().unwrap().description, "Crashed: infra2");
-    assert!(taken(&view).is_empty() && chip(&view, 2).has_moved && !chip(&view, 1).has_moved);
+    assert!(
+        taken(&view).is_empty()
+            && chip(&view, 2).has_changed_role
+            && !chip(&view, 1).has_changed_role
+    );
     assert_eq!(
         bars(&view),
         ["term 1: election | infra2 leads | leader crashed"]
@@ -281,7 +285,7 @@ fn many_terms_collapse_around_the_leader_and_the_playhead() {
     let view = draw_in(&session, (390.0, 440.0), true);
     assert_eq!(titles(&view)[..2], ["term 1", "term 2"]);
     assert_eq!(
-        view.terms.future.left,
+        view.terms.after_playhead.left,
         view.terms.bars[1].segments[0].rect.left
     );
     assert_eq!(
@@ -356,7 +360,12 @@ fn check_labels(view: &StatesView, case: &str) {
             .map(|it| &it.title)
             .chain(terms.bars.iter().map(|it| &it.title)),
     );
-    labels.extend(terms.tails.iter().filter_map(|it| it.label.as_ref()));
+    labels.extend(
+        terms
+            .stale_leader_spans
+            .iter()
+            .filter_map(|it| it.label.as_ref()),
+    );
     for (index, label) in labels.iter().enumerate() {
         let (bounds, text) = (label.bounds, text(label));
         assert!(

@@ -48,14 +48,14 @@ impl Transition {
 
     /// Returns the arrow's label. If it was just taken, the condition that was its `reason` is between two `**`.
     pub(super) fn conditions(self, reason: Option<RoleReason>) -> String {
-        let mark = |text: &str, applies: bool| {
+        let emphasize = |text: &str, applies: bool| {
             if applies {
                 format!("**{text}**")
             } else {
                 text.to_owned()
             }
         };
-        let usual = match (self.from, self.to) {
+        let default_condition = match (self.from, self.to) {
             (None, _) => tr!("states.starts"),
             _ if self.is_check_quorum => tr!("states.lost-quorum"),
             _ if reason == Some(RoleReason::Removed) => tr!("states.removed"),
@@ -64,12 +64,12 @@ impl Transition {
                 let has_higher_term = matches!(reason, Some(RoleReason::HigherTerm { .. }));
                 return tr!(
                     "states.gives-up",
-                    leader = mark(
+                    leader = emphasize(
                         tr!("states.found-leader"),
                         reason == Some(RoleReason::FoundLeader)
                     ),
-                    term = mark(tr!("states.higher-term"), has_higher_term),
-                    lost = mark(
+                    term = emphasize(tr!("states.higher-term"), has_higher_term),
+                    lost = emphasize(
                         tr!("states.lost-vote"),
                         reason == Some(RoleReason::ElectionLost)
                     )
@@ -84,9 +84,9 @@ impl Transition {
         };
         // An operator or a leadership transfer has stood in for the usual condition.
         if reason == Some(RoleReason::ToldToCampaign) {
-            return mark(tr!("states.told"), true);
+            return emphasize(tr!("states.told"), true);
         }
-        mark(usual, reason.is_some())
+        emphasize(default_condition, reason.is_some())
     }
 }
 
@@ -104,20 +104,20 @@ pub(super) struct RoleHistory {
     /// The arrows that the run's options make usual, and any other that it has taken.
     pub transitions: Vec<Transition>,
     /// The arrows that the run has only because a member was told to campaign, as in a leadership transfer.
-    told: Vec<Transition>,
+    forced_campaign_transitions: Vec<Transition>,
     /// The role changes in the latest step that has moved a member.
-    latest: Vec<RoleChange>,
+    latest_changes: Vec<RoleChange>,
     /// The members that this step has moved, also into the tray.
-    pub moved: Vec<NodeId>,
+    pub changed_members: Vec<NodeId>,
 }
 
 impl RoleHistory {
     pub fn new(events: &[ElectionEvent], options: &Options) -> RoleHistory {
         let mut history = RoleHistory {
-            transitions: usual_transitions(options),
-            told: Vec::new(),
-            latest: Vec::new(),
-            moved: Vec::new(),
+            transitions: default_transitions(options),
+            forced_campaign_transitions: Vec::new(),
+            latest_changes: Vec::new(),
+            changed_members: Vec::new(),
         };
         let (mut roles, mut latest_step) = (Vec::<(NodeId, Role)>::new(), 0);
         for event in events {
@@ -141,15 +141,15 @@ impl RoleHistory {
                 _ => continue,
             };
             if std::mem::replace(&mut latest_step, event.at.step) != event.at.step {
-                history.latest.clear();
-                history.moved.clear();
+                history.latest_changes.clear();
+                history.changed_members.clear();
             }
-            history.moved.push(member);
-            history.latest.extend(change);
+            history.changed_members.push(member);
+            history.latest_changes.extend(change);
             if let Some(new) = change.filter(|it| !history.transitions.contains(&it.transition)) {
                 history.transitions.push(new.transition);
                 history
-                    .told
+                    .forced_campaign_transitions
                     .extend((new.reason == RoleReason::ToldToCampaign).then_some(new.transition));
             }
         }
@@ -159,18 +159,22 @@ impl RoleHistory {
     /// Returns the label of `transition`, as [`Transition::conditions`] does.
     pub fn label(&self, transition: Transition) -> String {
         match self.latest_change(transition) {
-            None if self.told.contains(&transition) => tr!("states.told").to_owned(),
+            None if self.forced_campaign_transitions.contains(&transition) => {
+                tr!("states.told").to_owned()
+            }
             change => transition.conditions(change.map(|it| it.reason)),
         }
     }
 
     /// Returns the change that has just taken `transition`, if any.
     pub fn latest_change(&self, transition: Transition) -> Option<&RoleChange> {
-        self.latest.iter().rfind(|it| it.transition == transition)
+        self.latest_changes
+            .iter()
+            .rfind(|it| it.transition == transition)
     }
 }
 
-fn usual_transitions(options: &Options) -> Vec<Transition> {
+fn default_transitions(options: &Options) -> Vec<Transition> {
     let campaigns: &[(Role, Role)] = if options.is_pre_vote_enabled() {
         &[
             (Follower, PreCandidate),

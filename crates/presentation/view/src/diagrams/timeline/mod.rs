@@ -53,7 +53,7 @@ pub struct TimelineView {
     /// The periods in which the cluster was unavailable for writes.
     pub outages: Vec<OutageView>,
     /// Whether the timeline shows marks for request latencies. They are hidden if the run has too few client requests.
-    pub has_marks: bool,
+    pub has_request_marks: bool,
     /// The latency marks of client requests.
     pub requests: Vec<RequestMark>,
     /// The parts of the lanes in which a member's status was inferred, because the real etcd logs don't state it. Each
@@ -147,8 +147,8 @@ pub(crate) fn add_session_details(session: &Session, view: &mut TimelineView) {
     const MAX_FIGURE_REQUESTS: usize = 50;
     let is_figure = session.world().uses_paper_preset()
         && session.branch_operations().len() <= MAX_FIGURE_REQUESTS;
-    if view.has_marks && (is_figure || requests::is_mostly_kubernetes_traffic(session)) {
-        (view.has_marks, view.requests) = (false, Vec::new());
+    if view.has_request_marks && (is_figure || requests::is_mostly_kubernetes_traffic(session)) {
+        (view.has_request_marks, view.requests) = (false, Vec::new());
     }
 }
 
@@ -165,12 +165,12 @@ pub fn lay_out(
     let until = |to: Option<Position>| to.map_or(width, |to| x_at(to.time));
     let lanes = summary.member_timelines().iter().map(|lane| {
         let absences = summary.removals().iter();
-        let removals = absences.filter(|absence| absence.member == lane.member);
+        let removals = absences.filter(|removal| removal.member == lane.member);
         let all = member_lane_bars(&lane.stretches, window, width);
         LaneView {
             member: lane.member,
-            bars: removals.fold(all, |bars, absence| {
-                subtract_range(&bars, x_at(absence.from.time), until(absence.to))
+            bars: removals.fold(all, |bars, removal| {
+                subtract_range(&bars, x_at(removal.from.time), until(removal.to))
             }),
         }
     });
@@ -186,7 +186,7 @@ pub fn lay_out(
             .map(|cut| (x_at(cut.from.time), until(cut.to)))
             .fold(Vec::new(), push_or_merge_range),
         outages: outages::outage_bands(summary.outages(), window, width, end, labels),
-        has_marks: requests::has_enough_requests(summary),
+        has_request_marks: requests::has_enough_requests(summary),
         requests: requests::request_marks(summary, window, width, end),
         axis: axis_labels(window, width),
         lanes,
@@ -246,10 +246,10 @@ fn marker_ticks(
     width: u32,
 ) -> Vec<EventTickView> {
     let mut ticks: Vec<EventTickView> = Vec::new();
-    for mark in markers_between(summary.non_commit_markers(), window.from, window.to()) {
-        let (kind, member) = tick_kind_and_member(mark.what);
+    for marker in markers_between(summary.non_commit_markers(), window.from, window.to()) {
+        let (kind, member) = tick_kind_and_member(marker.what);
         let lane = member.and_then(|id| lanes.iter().position(|lane| lane.member == id));
-        let x = window.x_at(mark.at.time, width);
+        let x = window.x_at(marker.at.time, width);
         let mut before = ticks.iter_mut().rev();
         match before.find(|tick| (tick.kind, tick.lane) == (kind, lane)) {
             Some(last) if x - last.x < MARKER_MERGE_DISTANCE_PX => last.count += 1,
@@ -275,10 +275,10 @@ fn tick_kind_and_member(kind: MarkerKind) -> (TickKind, Option<NodeId>) {
 }
 
 /// Returns the markers in the time range `from..=to`.
-fn markers_between(marks: &[Marker], from: SimTime, to: SimTime) -> &[Marker] {
-    let first = marks.partition_point(|mark| mark.at.time < from);
-    let after = marks.partition_point(|mark| mark.at.time <= to);
-    &marks[first..after.max(first)]
+fn markers_between(markers: &[Marker], from: SimTime, to: SimTime) -> &[Marker] {
+    let first = markers.partition_point(|marker| marker.at.time < from);
+    let after = markers.partition_point(|marker| marker.at.time <= to);
+    &markers[first..after.max(first)]
 }
 
 /// Appends a `(left, right)` band, merging it with the previous band if they touch.
@@ -337,7 +337,7 @@ pub fn markers_near(summary: &RunSummary, window: Window, width: u32, x: u32) ->
     let from = window.time_at(x.saturating_sub(HIT_RADIUS_PX), width);
     let to = window.time_at(x.saturating_add(HIT_RADIUS_PX), width);
     let mut found = markers_between(summary.non_commit_markers(), from, to).to_vec();
-    found.shared_sort_by_key(|mark| (tick_kind_and_member(mark.what).0, mark.at.step));
+    found.shared_sort_by_key(|marker| (tick_kind_and_member(marker.what).0, marker.at.step));
     found.truncate(3);
     found
 }
@@ -357,7 +357,7 @@ pub fn seek_target(
     x: u32,
 ) -> Result<Position, SimTime> {
     match markers_near(summary, window, width, x).first() {
-        Some(mark) => Ok(mark.at),
+        Some(marker) => Ok(marker.at),
         None => Err(window.time_at(x, width)),
     }
 }

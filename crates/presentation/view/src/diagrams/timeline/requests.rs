@@ -30,7 +30,7 @@ pub struct RequestMark {
     /// The x coordinate of the time at which the request was sent, in pixels.
     pub x: u32,
     /// The request's latency or, if it is pending, the time that it has waited so far.
-    pub height: LatencyBucket,
+    pub latency_bucket: LatencyBucket,
     /// The request's outcome: a successful read or write, failed, unknown or pending.
     pub class: RequestClass,
 }
@@ -46,13 +46,17 @@ struct MarkDeduplicator {
 
 impl MarkDeduplicator {
     fn add(&mut self, mark: RequestMark, is_retried: bool) {
-        let RequestMark { x, height, class } = mark;
+        let RequestMark {
+            x,
+            latency_bucket,
+            class,
+        } = mark;
         let last = if is_retried {
             &mut self.last_retried_x
         } else {
             &mut self.last_x
         };
-        let last = &mut last[class as usize][usize::from(height.0)];
+        let last = &mut last[class as usize][usize::from(latency_bucket.0)];
         if *last == 0 || x + 1 >= *last + MIN_MARK_GAP_PX {
             *last = x + 1;
             self.kept.push(mark);
@@ -95,8 +99,12 @@ pub(super) fn request_marks(
             next..request_index_after_column(summary, window, width, x).clamp(next + 1, last);
         next = column.end;
         let buckets = summary.occupied_latency_buckets(column.clone());
-        let mut add = |class, height| {
-            let mark = RequestMark { x, height, class };
+        let mut add = |class, latency_bucket| {
+            let mark = RequestMark {
+                x,
+                latency_bucket,
+                class,
+            };
             marks.add(mark, is_mark_retried(mark, &buckets));
         };
         let highest = [RequestClass::Write, RequestClass::Read]
@@ -125,7 +133,7 @@ pub(super) fn request_marks(
 /// the requests in the mark's pixel column.
 fn is_mark_retried(mark: RequestMark, buckets: &OccupiedLatencyBuckets) -> bool {
     let retried = buckets.bucket_mask(mark.class) & !buckets.last_attempt_bucket_mask(mark.class);
-    retried & (1 << mark.height.0) != 0
+    retried & (1 << mark.latency_bucket.0) != 0
 }
 
 /// Returns the index of the first request after pixel column `x`.
@@ -159,7 +167,7 @@ impl TimelineView {
     ) -> Option<RequestMark> {
         let distance = |mark: &RequestMark| {
             let across = mark.x.abs_diff(x);
-            let up = i32::from(mark.height.0).abs_diff(height);
+            let up = i32::from(mark.latency_bucket.0).abs_diff(height);
             let is_near = across <= reach.0 && up <= reach.1;
             is_near.then_some(across * reach.1.max(1) + up * reach.0.max(1))
         };
@@ -177,11 +185,11 @@ impl TimelineView {
         id: OperationId,
         end: SimTime,
     ) -> Option<RequestMark> {
-        let request = summary.request(id).filter(|_| self.has_marks)?;
+        let request = summary.request(id).filter(|_| self.has_request_marks)?;
         let is_visible = (self.window.from..=self.window.to()).contains(&request.called);
         is_visible.then_some(RequestMark {
             x: self.window.x_at(request.called, self.width),
-            height: LatencyBucket::from_micros(request.latency_us(end)),
+            latency_bucket: LatencyBucket::from_micros(request.latency_us(end)),
             class: request.class()?,
         })
     }
@@ -215,7 +223,8 @@ impl TimelineView {
             let height = request
                 .returned
                 .map(|at| LatencyBucket::from_micros(at.since(request.called)));
-            request.class() == Some(mark.class) && height.is_none_or(|height| height == mark.height)
+            request.class() == Some(mark.class)
+                && height.is_none_or(|height| height == mark.latency_bucket)
         };
         let requests = summary.requests();
         let indices = self
@@ -292,7 +301,7 @@ mod tests {
     }
 
     fn full_timeline(session: &Session) -> TimelineView {
-        timeline(session, Window::whole(session.end().time), WIDTH)
+        timeline(session, Window::full(session.end().time), WIDTH)
     }
 
     #[test]
@@ -302,7 +311,7 @@ mod tests {
             send(&mut session, 0, leader, KvRequest::put("name", "joe"));
             session.advance(200_000);
             let view = full_timeline(&session);
-            assert_eq!(view.has_marks, n == 10);
+            assert_eq!(view.has_request_marks, n == 10);
             assert_eq!(view.requests.len(), if n == 10 { 10 } else { 0 });
         }
     }
@@ -327,7 +336,7 @@ mod tests {
         let requests = session.summary().requests().iter();
         let expected = requests.map(|request| RequestMark {
             x: view.window.x_at(request.called, WIDTH),
-            height: LatencyBucket::from_micros(request.latency_us(end)),
+            latency_bucket: LatencyBucket::from_micros(request.latency_us(end)),
             class: request.class().unwrap(),
         });
         assert!(view.requests.iter().copied().eq(expected), "{view:?}");
@@ -351,10 +360,11 @@ mod tests {
         let end = session.end().time;
         let x = |request: &Request| view.window.x_at(request.called, WIDTH);
         let bucket = |request: &Request| LatencyBucket::from_micros(request.latency_us(end));
-        let has = |sign: RequestClass, height: LatencyBucket, x: u32| {
+        let has = |class: RequestClass, height: LatencyBucket, x: u32| {
             let mut marks = view.requests.iter();
             marks.any(|mark| {
-                (mark.class, mark.height) == (sign, height) && x.abs_diff(mark.x) < MIN_MARK_GAP_PX
+                (mark.class, mark.latency_bucket) == (class, height)
+                    && x.abs_diff(mark.x) < MIN_MARK_GAP_PX
             })
         };
         for column in requests.chunk_by(|a, b| x(a) == x(b)) {
@@ -362,12 +372,15 @@ mod tests {
             let answered = column.iter().filter(|it| it.end == RequestEnd::Answered);
             if let Some(height) = answered.map(bucket).max() {
                 let signs = [RequestClass::Write, RequestClass::Read];
-                assert!(signs.into_iter().any(|sign| has(sign, height, x)), "at {x}");
+                assert!(
+                    signs.into_iter().any(|class| has(class, height, x)),
+                    "at {x}"
+                );
             }
             for failure in column.iter().filter(|it| it.end != RequestEnd::Answered) {
-                let (sign, height) = (failure.class().unwrap(), bucket(failure));
+                let (class, height) = (failure.class().unwrap(), bucket(failure));
                 assert!(
-                    sign == RequestClass::Waiting || has(sign, height, x),
+                    class == RequestClass::Waiting || has(class, height, x),
                     "{failure:?} at {x}"
                 );
             }
@@ -418,9 +431,9 @@ mod tests {
             let session = session_with_isolated_leader(per_second);
             let (view, summary) = (full_timeline(&session), session.summary());
             for mark in &view.requests {
-                let near = view.nearest_request_mark(mark.x, mark.height.0.into(), (4, 4));
+                let near = view.nearest_request_mark(mark.x, mark.latency_bucket.0.into(), (4, 4));
                 // Two marks may have the same position.
-                let position = |mark: RequestMark| (mark.x, mark.height);
+                let position = |mark: RequestMark| (mark.x, mark.latency_bucket);
                 assert_eq!(near.map(position), Some(position(*mark)));
                 let id = view.request_for_mark(summary, *mark).unwrap();
                 let request = summary.requests()[id.0 as usize - 1];

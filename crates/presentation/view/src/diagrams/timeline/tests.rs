@@ -35,7 +35,7 @@ fn playhead_text(session: &Session) -> String {
 }
 
 fn full_timeline(session: &Session) -> TimelineView {
-    let window = Window::whole(session.latest_end_time());
+    let window = Window::full(session.latest_end_time());
     timeline(session, window, WIDTH)
 }
 
@@ -190,7 +190,7 @@ fn bar_and_tick_counts_are_bounded_by_width() {
         session.act(Action::Restart { member }).unwrap();
         session.advance(15_000);
     }
-    let view = timeline(&session, Window::whole(session.end().time), 200);
+    let view = timeline(&session, Window::full(session.end().time), 200);
     let marks = session.summary().non_commit_markers().len();
     assert!(marks > 400, "{marks}");
     for lane in &view.lanes {
@@ -254,7 +254,7 @@ fn hover_text_describes_marker_and_partition() {
 #[test]
 fn click_away_from_markers_seeks_to_its_time() {
     let session = session();
-    let window = Window::whole(SimTime::ZERO);
+    let window = Window::full(SimTime::ZERO);
     let target = seek_target(session.summary(), window, WIDTH, 900);
     assert_eq!(target, Err(window.time_at(900, WIDTH)));
 }
@@ -351,7 +351,7 @@ fn playhead_text_includes_last_marker() {
 
 #[test]
 fn window_zooms_around_anchor_and_stays_within_run() {
-    let full = Window::whole(SimTime(600_000_000));
+    let full = Window::full(SimTime(600_000_000));
     assert!(full.span_us >= 600_000_000);
     let around = SimTime(300_000_000);
     let near = full.zoomed(4, around, full).unwrap();
@@ -410,7 +410,7 @@ fn short_outage_stays_visible_in_long_run() {
     let crashed = session.now();
     session.act(Action::Crash { member }).unwrap();
     session.advance(100_000_000);
-    let window = Window::whole(session.end().time);
+    let window = Window::full(session.end().time);
     let band = timeline(&session, window, 100).outages.pop().unwrap();
     let from = window.x_at(crashed, 100);
     assert_eq!((band.from, band.to), (from, from + 2));

@@ -63,13 +63,13 @@ pub(crate) fn describe_hover(
     x: u32,
 ) -> String {
     let (window, width) = (view.window, view.width);
-    let marks = markers_near(summary, window, width, x);
-    let time = marks
+    let markers = markers_near(summary, window, width, x);
+    let time = markers
         .first()
-        .map_or(window.time_at(x, width), |mark| mark.at.time);
+        .map_or(window.time_at(x, width), |marker| marker.at.time);
     let mut parts = vec![(formatter.format_time)(time)];
-    for mark in &marks {
-        parts.push((formatter.describe_marker)(mark));
+    for marker in &markers {
+        parts.push((formatter.describe_marker)(marker));
     }
     parts.extend(formatter.describe_faults_at(summary, time));
     parts.join(" · ")
@@ -124,8 +124,8 @@ impl Names {
         let mut lines = vec![tr!("time.parted", time = fork.time)];
         for (name, events) in [first, second].iter().zip(&comparison.facts) {
             let text = events.iter().find_map(|event| self.event_text(event));
-            let happens = text.unwrap_or_else(|| tr!("time.nothing").to_owned());
-            lines.push(tr!("time.there", branch = name, what = happens));
+            let event_description = text.unwrap_or_else(|| tr!("time.nothing").to_owned());
+            lines.push(tr!("time.there", branch = name, what = event_description));
         }
         if comparison.differences.is_empty() {
             lines.push(tr!("time.alike", time = at));
@@ -135,8 +135,9 @@ impl Names {
         // If a member is running in only one branch, its other attributes can't be compared.
         let is_running = |it: &Difference| it.aspect == MemberAttribute::Running;
         let all = &comparison.differences;
-        let apart = |member| all.iter().any(|it| is_running(it) && it.member == member);
-        let is_relevant = |it: &&Difference| is_running(it) || !apart(it.member);
+        let differs_in_running =
+            |member| all.iter().any(|it| is_running(it) && it.member == member);
+        let is_relevant = |it: &&Difference| is_running(it) || !differs_in_running(it.member);
         for difference in all.iter().filter(is_relevant) {
             lines.push(tr!(
                 "time.difference",
@@ -166,8 +167,8 @@ fn member_attribute_text(value: Option<&str>) -> &str {
     }
 }
 
-fn member_attribute_label(aspect: MemberAttribute) -> &'static str {
-    match aspect {
+fn member_attribute_label(attribute: MemberAttribute) -> &'static str {
+    match attribute {
         MemberAttribute::Running => tr!("time.aspect.running"),
         MemberAttribute::Role => tr!("time.aspect.role"),
         MemberAttribute::Term => tr!("time.aspect.term"),

@@ -19,14 +19,14 @@ pub struct Window {
 
 impl Default for Window {
     fn default() -> Window {
-        Window::whole(SimTime::ZERO)
+        Window::full(SimTime::ZERO)
     }
 }
 
 impl Window {
     /// Returns a window from time 0 to a little after `end`. Its length grows in steps of 25%, so that the timeline of
     /// a running simulation is rescaled only occasionally.
-    pub fn whole(end: SimTime) -> Window {
+    pub fn full(end: SimTime) -> Window {
         let mut span_us = INITIAL_SPAN_US;
         while span_us <= end.0 {
             span_us += span_us / 4;
@@ -58,7 +58,7 @@ impl Window {
 
     /// Zooms in by `notches` steps, or out if negative, keeping the time `around` in place. `full` is the entire
     /// timeline. Returns `None` if the result would be fully zoomed out.
-    pub fn zoomed(self, notches: i32, around: SimTime, full: Window) -> Option<Window> {
+    pub fn zoomed(self, notches: i32, anchor: SimTime, full: Window) -> Option<Window> {
         let mut span_us = self.span_us;
         for _ in 0..notches.unsigned_abs().min(64) {
             span_us = if notches > 0 {
@@ -67,29 +67,29 @@ impl Window {
                 span_us.saturating_add(span_us / 3)
             };
         }
-        self.zoomed_to_span(span_us, around, full)
+        self.zoomed_to_span(span_us, anchor, full)
     }
 
     /// Zooms to a length of `span_us`, keeping the time `around` in place. `full` is the entire timeline. Returns
     /// `None` if the result would be fully zoomed out.
-    pub fn zoomed_to_span(self, span_us: u64, around: SimTime, full: Window) -> Option<Window> {
+    pub fn zoomed_to_span(self, span_us: u64, anchor: SimTime, full: Window) -> Option<Window> {
         let span_us = span_us.max(MIN_SPAN_US);
         if span_us >= full.span_us {
             return None;
         }
-        let fraction = around.since(self.from) as f64 / self.span_us as f64;
+        let fraction = anchor.since(self.from) as f64 / self.span_us as f64;
         let before = (fraction * span_us as f64) as u64;
-        let from = SimTime(around.0.saturating_sub(before));
+        let from = SimTime(anchor.0.saturating_sub(before));
         Some(Window { from, span_us }.clamp_to(full))
     }
 
     /// Pans the window right by `thousandths / 1000` of its width, or left if negative, staying within `full`.
     pub fn panned(self, thousandths: i64, full: Window) -> Window {
-        let by = (self.span_us / 1000).saturating_mul(thousandths.unsigned_abs());
+        let offset_us = (self.span_us / 1000).saturating_mul(thousandths.unsigned_abs());
         let from = if thousandths < 0 {
-            self.from.0.saturating_sub(by)
+            self.from.0.saturating_sub(offset_us)
         } else {
-            self.from.0.saturating_add(by)
+            self.from.0.saturating_add(offset_us)
         };
         let from = SimTime(from);
         Window { from, ..self }.clamp_to(full)

@@ -29,8 +29,8 @@ pub struct CertaintyDiagram {
     /// Whether the entry is the no-op that starts a leader's term.
     pub is_noop: bool,
     /// The origin of the entry, e.g. `client A through infra1 at 2.863 s · entry 48`.
-    pub about: String,
-    pub verdict: CertaintyStatus,
+    pub origin: String,
+    pub status: CertaintyStatus,
     /// The status as a headline, e.g. `Certain after 20 ms`.
     pub headline: String,
     /// A sentence that says when the leader and client learned of the commit, or else how the entry could be lost.
@@ -46,15 +46,15 @@ pub struct CertaintyDiagram {
     /// The events in the entry's history, oldest first.
     pub events: Vec<EntryEvent>,
     /// Whether the entry's history is complete, so that continuing the run adds no more events.
-    pub is_over: bool,
+    pub is_complete: bool,
 }
 
 /// Whether a log entry can no longer be lost (`Certain`), is undecided (`Open`) or has been overwritten (`Gone`).
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum CertaintyStatus {
     Certain,
-    Open,
-    Gone,
+    Undecided,
+    Lost,
 }
 
 /// A labelled moment on a log entry's time axis: the entry becomes impossible to lose, or a member or client learns
@@ -65,7 +65,7 @@ pub struct Milestone {
     /// Whether the entry becomes certain (impossible to lose) at this point.
     pub is_certain: bool,
     /// The label: the word "certain" if `is_certain`, or else the name of the member or client learning of the commit.
-    pub name: String,
+    pub label: String,
 }
 
 /// An event in the history of a log entry, such as a member persisting it.
@@ -73,8 +73,8 @@ pub struct Milestone {
 pub struct EntryEvent {
     pub at: SimTime,
     /// The time since the write began, formatted in milliseconds, e.g. `19.7`.
-    pub ms: String,
-    pub sentence: Vec<TextSpan>,
+    pub elapsed_ms_text: String,
+    pub description: Vec<TextSpan>,
 }
 
 /// The logarithmic time axis for a log entry's history. The scale keeps the first milliseconds, in which the entry is
@@ -90,8 +90,8 @@ pub struct LogScaleTimeAxis {
 impl LogScaleTimeAxis {
     /// Returns the position on the axis, from 0 to 1, of the time `us` microseconds after `begin`.
     pub fn fraction_at(&self, us: u64) -> f64 {
-        let stretched = |us: u64| (1.0 + us as f64 / self.linear_range_us as f64).ln();
-        (stretched(us) / stretched(self.span_us)).min(1.0)
+        let log_scale = |us: u64| (1.0 + us as f64 / self.linear_range_us as f64).ln();
+        (log_scale(us) / log_scale(self.span_us)).min(1.0)
     }
 
     /// Returns the time at a position on the axis, from 0 to 1.
@@ -124,18 +124,18 @@ pub fn certainty_diagram(session: &Session, index: Index, term: Term) -> Option<
     }
     let start = request.map_or(proposed.time, |request| request.called);
     let outcome = history.outcome(session);
-    let answered = request.and_then(|request| match request.returned.as_ref()? {
+    let responded_at = request.and_then(|request| match request.returned.as_ref()? {
         (at, Outcome::Answered(_)) => Some(*at),
         _ => None,
     });
     let names = Names::from_world(session.world());
     let mut milestones: Vec<Milestone> = Vec::new();
-    let mut mark = |at: SimTime, is_certain: bool, name: String| {
+    let mut mark = |at: SimTime, is_certain: bool, label: String| {
         let at_us = at.since(start);
         milestones.push(Milestone {
             at_us,
             is_certain,
-            name,
+            label,
         });
     };
     if let EntryOutcome::Certain(at) = outcome {
@@ -144,7 +144,7 @@ pub fn certainty_diagram(session: &Session, index: Index, term: Term) -> Option<
     if let Some((member, at)) = history.committed {
         mark(at.time, false, names.member(member));
     }
-    if let (Some(request), Some(at)) = (request, answered) {
+    if let (Some(request), Some(at)) = (request, responded_at) {
         mark(at, false, client_name(request.client));
     }
     milestones.shared_sort_by_key(|mark| mark.at_us);
@@ -167,22 +167,22 @@ pub fn certainty_diagram(session: &Session, index: Index, term: Term) -> Option<
         .last()
         .copied()
         .unwrap_or_default();
-    let (verdict, headline) = describe_outcome(outcome, start, survival);
+    let (status, headline) = describe_outcome(outcome, start, survival);
     let has_returned = request.is_none_or(|request| request.returned.is_some());
-    let is_over = match outcome {
+    let is_complete = match outcome {
         EntryOutcome::Open => false,
         EntryOutcome::Gone(_) => true,
         EntryOutcome::Certain(_) => history.committed.is_some() && has_returned,
     };
     let persisted = &analysis.persisted_at;
     Some(CertaintyDiagram {
-        is_over,
-        about: describe_origin(&history, request, &names, leader),
-        remark: describe_commit_delays(&milestones, verdict, survival),
-        events: entry_events(&history, outcome, persisted, (request, answered), start),
+        is_complete,
+        origin: describe_origin(&history, request, &names, leader),
+        remark: describe_commit_delays(&milestones, status, survival),
+        events: entry_events(&history, outcome, persisted, (request, responded_at), start),
         command: history.command,
         is_noop: history.is_noop,
-        verdict,
+        status,
         headline,
         failure_scenarios: analysis.scenarios,
         survival_counts: analysis.survival_over_time,
@@ -231,11 +231,15 @@ fn describe_outcome(
         }
         EntryOutcome::Gone(at) => {
             let after = format_duration(at.time.since(start));
-            (CertaintyStatus::Gone, tr!("certain.gone", time = after))
+            (CertaintyStatus::Lost, tr!("certain.gone", time = after))
         }
         EntryOutcome::Open => {
-            let text = tr!("certain.open", kept = survival.survived, all = survival.all);
-            (CertaintyStatus::Open, text)
+            let text = tr!(
+                "certain.open",
+                kept = survival.survived,
+                all = survival.total
+            );
+            (CertaintyStatus::Undecided, text)
         }
     }
 }
@@ -243,35 +247,35 @@ fn describe_outcome(
 /// Describes how soon the leader and client learned that an entry was safe from loss, as in
 /// `infra1 knew it 10 ms later, client B 15 ms later.` If the entry was lost or still could be, says that instead.
 fn describe_commit_delays(
-    marks: &[Milestone],
+    milestones: &[Milestone],
     status: CertaintyStatus,
     count: SurvivalCount,
 ) -> String {
-    let certain = marks.iter().find(|mark| mark.is_certain);
+    let certain = milestones.iter().find(|mark| mark.is_certain);
     let since = certain.map_or(u64::MAX, |mark| mark.at_us);
     // An entry that can still be lost is committed or acknowledged only if a Raft rule is switched off.
-    if let Some(early) = marks.iter().find(|mark| mark.at_us < since) {
+    if let Some(early) = milestones.iter().find(|mark| mark.at_us < since) {
         let time = format_duration(early.at_us);
-        return tr!("certain.early", who = early.name, time = time);
+        return tr!("certain.early", who = early.label, time = time);
     }
-    let mut later = marks.iter().filter(|mark| !mark.is_certain);
+    let mut later = milestones.iter().filter(|mark| !mark.is_certain);
     let after = |mark: &Milestone| format_duration(mark.at_us - since);
     match (status, later.next(), later.next()) {
-        (CertaintyStatus::Gone, ..) => tr!("certain.never").to_owned(),
-        (CertaintyStatus::Open, ..) if count.survived == 0 => {
+        (CertaintyStatus::Lost, ..) => tr!("certain.never").to_owned(),
+        (CertaintyStatus::Undecided, ..) if count.survived == 0 => {
             tr!("certain.would-be-lost").to_owned()
         }
-        (CertaintyStatus::Open, ..) if count.survived == count.all => {
+        (CertaintyStatus::Undecided, ..) if count.survived == count.total => {
             tr!("certain.may-be-replaced").to_owned()
         }
-        (CertaintyStatus::Open, ..) => tr!("certain.may-be-lost").to_owned(),
+        (CertaintyStatus::Undecided, ..) => tr!("certain.may-be-lost").to_owned(),
         (_, None, _) => tr!("certain.unheard").to_owned(),
-        (_, Some(first), None) => tr!("certain.knew", who = first.name, time = after(first)),
+        (_, Some(first), None) => tr!("certain.knew", who = first.label, time = after(first)),
         (_, Some(first), Some(second)) => tr!(
             "certain.knew-both",
-            who = first.name,
+            who = first.label,
             time = after(first),
-            other = second.name,
+            other = second.label,
             later = after(second)
         ),
     }
@@ -282,7 +286,7 @@ fn entry_events(
     history: &EntryHistory,
     outcome: EntryOutcome,
     persisted: &[(NodeId, Position)],
-    (request, answered): (Option<&Operation>, Option<SimTime>),
+    (request, responded_at): (Option<&Operation>, Option<SimTime>),
     start: SimTime,
 ) -> Vec<EntryEvent> {
     let member = |id: NodeId| [("member", TextSpan::Member(id, history.term))];
@@ -316,15 +320,19 @@ fn entry_events(
     if let Some((leader, at)) = history.committed {
         events.push((at.time, tr_spans(key!("certain.commits"), &member(leader))));
     }
-    if let (Some(request), Some(at)) = (request, answered) {
+    if let (Some(request), Some(at)) = (request, responded_at) {
         let client = [("client", text_span(client_name(request.client)))];
         events.push((at, tr_spans(key!("certain.hears"), &client)));
     }
     events.shared_sort_by_key(|(at, _)| *at);
-    let events = events.into_iter().map(|(at, sentence)| {
+    let events = events.into_iter().map(|(at, description)| {
         let us = at.since(start);
-        let ms = format!("{}.{}", us / 1_000, us / 100 % 10);
-        EntryEvent { at, ms, sentence }
+        let elapsed_ms_text = format!("{}.{}", us / 1_000, us / 100 % 10);
+        EntryEvent {
+            at,
+            elapsed_ms_text,
+            description,
+        }
     });
     events.collect()
 }

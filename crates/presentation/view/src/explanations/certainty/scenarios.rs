@@ -42,7 +42,7 @@ pub struct SurvivalCount {
     /// The time from which the count applies, in microseconds since the write began.
     pub from_us: u64,
     pub survived: u64,
-    pub all: u64,
+    pub total: u64,
 }
 
 /// The durability of a log entry over time, derived from the members' disks.
@@ -83,12 +83,12 @@ pub(super) fn analyze(
         all_voters.push(voters);
         all_voters.dedup();
     });
-    survival_counts.dedup_by_key(|count| (count.survived, count.all));
-    let is_few = survival_counts
+    survival_counts.dedup_by_key(|count| (count.survived, count.total));
+    let can_list_all = survival_counts
         .iter()
-        .all(|count| count.all <= MAX_LISTED_SCENARIOS);
+        .all(|count| count.total <= MAX_LISTED_SCENARIOS);
     let mut scenarios = Vec::new();
-    if let ([voters], true) = (&all_voters[..], is_few) {
+    if let ([voters], true) = (&all_voters[..], can_list_all) {
         scenarios = combinations(voters, majority(voters.len()))
             .iter()
             .map(|group| evaluate_scenario(group, voters, &history))
@@ -131,12 +131,12 @@ fn evaluate_scenario(
     let mut survival_intervals: Vec<(u64, Option<u64>)> = Vec::new();
     for (at, disks) in history {
         let survivors = disks.iter().filter(|disk| group.contains(&disk.member));
-        let stays = survivors
+        let survives = survivors
             .max_by_key(|disk| disk.last_entry)
             .is_some_and(|disk| disk.has_entry);
         match survival_intervals.last_mut().filter(|(_, to)| to.is_none()) {
-            Some((_, to)) if !stays => *to = Some(*at),
-            None if stays => survival_intervals.push((*at, None)),
+            Some((_, to)) if !survives => *to = Some(*at),
+            None if survives => survival_intervals.push((*at, None)),
             _ => {}
         }
     }
@@ -164,7 +164,7 @@ fn count_survivals(disks: &[DiskState], voters: &[NodeId], from_us: u64) -> Surv
     };
     for (disk, rank) in disks.iter().zip(0..) {
         let ways = binomial(rank, others);
-        count.all += ways;
+        count.total += ways;
         count.survived += if disk.has_entry { ways } else { 0 };
     }
     count
@@ -191,13 +191,13 @@ fn combinations(members: &[NodeId], size: usize) -> Vec<Vec<NodeId>> {
 }
 
 /// Returns the actions that trigger a failure scenario: crash every member, then restart the voters not in `without`.
-pub fn scenario_actions(world: &World, without: &[NodeId]) -> Vec<Action> {
+pub fn scenario_actions(world: &World, failed_members: &[NodeId]) -> Vec<Action> {
     let members = || world.members().map(|member| member.id());
     let running = members().filter(|id| world.member(*id).is_some_and(|m| m.server().is_some()));
     let mut actions: Vec<Action> = running.map(|member| Action::Crash { member }).collect();
     actions.push(Action::ResetNetwork);
     let voters = world.conf_state().voters;
-    for member in members().filter(|id| voters.contains(id) && !without.contains(id)) {
+    for member in members().filter(|id| voters.contains(id) && !failed_members.contains(id)) {
         actions.push(Action::Resume { member });
         actions.push(Action::ResumeDisk { member });
         // Restore the default disk: slow disks could keep the survivors from electing a leader, regardless of their

@@ -29,7 +29,7 @@ fn write_is_certain_before_leader_and_client_know() {
     let mut session = session_with_write(WorldOptions::with_members(5));
     session.advance(100_000);
     let view = latest_certainty(&session);
-    assert_eq!(view.verdict, CertaintyStatus::Certain);
+    assert_eq!(view.status, CertaintyStatus::Certain);
     assert_eq!(view.command, "put colour red");
     let marks: Vec<bool> = view.milestones.iter().map(|mark| mark.is_certain).collect();
     assert_eq!(marks, [true, false, false]);
@@ -41,8 +41,8 @@ fn write_is_certain_before_leader_and_client_know() {
         assert!(*from <= certain && to.is_none());
     }
     let last = view.survival_counts.last().unwrap();
-    assert_eq!((last.survived, last.all, last.from_us), (10, 10, certain));
-    assert!(view.is_over);
+    assert_eq!((last.survived, last.total, last.from_us), (10, 10, certain));
+    assert!(view.is_complete);
 }
 
 #[test]
@@ -87,14 +87,14 @@ fn write_stays_open_until_certain_or_overwritten() {
     session.advance(50_000);
     let (index, term) = session.summary().entry_for_write(OperationId(1)).unwrap();
     let open = certainty_diagram(&session, index, term).unwrap();
-    assert_eq!(open.verdict, CertaintyStatus::Open);
-    assert!(!open.is_over);
+    assert_eq!(open.status, CertaintyStatus::Undecided);
+    assert!(!open.is_complete);
     let then = session.now();
     session.advance(1_000_000);
     session.act(Action::Heal).unwrap();
     session.advance(3_000_000);
     let gone = certainty_diagram(&session, index, term).unwrap();
-    assert_eq!(gone.verdict, CertaintyStatus::Gone);
+    assert_eq!(gone.status, CertaintyStatus::Lost);
     // The command is known although no log contains the entry any more.
     assert_eq!(gone.command, "put name lost");
     session.seek(then);
@@ -128,9 +128,12 @@ fn old_term_entry_becomes_certain_with_later_entry() {
     let verdict = Runner::new(script).run(&mut session);
     assert_eq!(verdict, quorum_script::Verdict::Passed);
     let view = certainty_diagram(&session, Index(2), Term(2)).unwrap();
-    assert_eq!(view.verdict, CertaintyStatus::Certain);
+    assert_eq!(view.status, CertaintyStatus::Certain);
     let names = Names::from_world(session.world());
-    let events = view.events.iter().map(|it| names.plain_text(&it.sentence));
+    let events = view
+        .events
+        .iter()
+        .map(|it| names.plain_text(&it.description));
     let events: Vec<String> = events.collect();
     let later = "a quorum persists a later entry, which makes this one durable";
     assert!(events.iter().any(|text| text == later), "{events:?}");

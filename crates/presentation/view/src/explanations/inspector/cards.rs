@@ -34,7 +34,7 @@ pub struct MemberCard {
     /// The first keys in the member's store. If the member is down, they come from its disk.
     pub keys: Vec<KeyView>,
     /// The number of keys omitted from `keys`.
-    pub more_keys: usize,
+    pub omitted_keys: usize,
     pub actions: Vec<CardAction>,
 }
 
@@ -42,7 +42,7 @@ pub struct MemberCard {
 #[derive(Clone, PartialEq, Debug)]
 pub struct MessageCard {
     pub message: MessageView,
-    pub sentence: String,
+    pub description: String,
     pub checks: Option<ReceiverChecks>,
     pub actions: Vec<CardAction>,
 }
@@ -58,8 +58,8 @@ impl CardAction {
 
 impl MemberCard {
     pub fn new(session: &Session, member: &MemberView) -> MemberCard {
-        let (keys, more_keys) = match disk_view(session, member.id) {
-            Some(disk) => (disk.keys, disk.more_keys),
+        let (keys, omitted_keys) = match disk_view(session, member.id) {
+            Some(disk) => (disk.keys, disk.omitted_keys),
             None => {
                 let server = session.world().member(member.id).and_then(|it| it.server());
                 let count = server.map_or(0, |it| it.store().iter().count());
@@ -69,7 +69,7 @@ impl MemberCard {
         MemberCard {
             member: member.clone(),
             keys,
-            more_keys,
+            omitted_keys,
             actions: member_actions(session, member),
         }
     }
@@ -118,10 +118,10 @@ impl MessageCard {
         let drop =
             flight.map(|_| CardAction::new(tr!("card.drop"), Action::DropMessage { flight: id }));
         Some(MessageCard {
-            sentence: match flight {
+            description: match flight {
                 Some((_, flight)) => describe(&flight.payload, &message, &names),
                 None => describe(
-                    &Packet::Raft(find_receipt(session, id)?.sent.clone()),
+                    &Packet::Raft(find_receipt(session, id)?.envelope.clone()),
                     &message,
                     &names,
                 ),
@@ -136,7 +136,7 @@ impl MessageCard {
     /// prefers one that was rejected or that truncated a log.
     pub fn just_delivered(session: &Session) -> Option<MessageCard> {
         let mut receipts = recent_receipts(session, HEADLINE_VISIBLE_US);
-        receipts.retain(|it| rules_for(&it.sent.message).is_some());
+        receipts.retain(|it| rules_for(&it.envelope.message).is_some());
         let notable = receipts.iter().find(|it| {
             it.is_rejected()
                 || it.truncation().is_some()

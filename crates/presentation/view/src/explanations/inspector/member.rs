@@ -23,7 +23,7 @@ pub struct DiskView {
     /// The first `MAX_KEYS_SHOWN` keys of the member's key-value store.
     pub keys: Vec<KeyView>,
     /// The number of keys omitted from `keys`.
-    pub more_keys: usize,
+    pub omitted_keys: usize,
     /// The number of unsynced disk writes that were lost in the crash.
     pub lost_writes: usize,
 }
@@ -37,7 +37,7 @@ pub fn disk_view(session: &Session, member: NodeId) -> Option<DiskView> {
     Some(DiskView {
         member,
         revision: store.revision().0,
-        more_keys: store.iter().count() - keys.len(),
+        omitted_keys: store.iter().count() - keys.len(),
         keys,
         lost_writes: count_lost_writes(session, down),
     })
@@ -156,7 +156,7 @@ mod tests {
         assert_eq!((on_disk.revision, revision), (3, 3));
         let keys = on_disk.keys.iter().map(|key| (&*key.key, &*key.value));
         assert!(keys.eq([("a", "1"), ("b", "2")]));
-        assert_eq!((on_disk.more_keys, on_disk.lost_writes), (0, 1));
+        assert_eq!((on_disk.omitted_keys, on_disk.lost_writes), (0, 1));
         let frame = crate::frame(&session);
         let view = frame.members.iter().find(|view| view.id == member);
         assert_eq!(view.unwrap().commit, commit);

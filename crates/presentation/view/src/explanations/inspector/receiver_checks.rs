@@ -34,7 +34,7 @@ pub struct ReceiverChecks {
     pub title: String,
     pub checks: Vec<Check>,
     /// The reason why the checks are not reached, if it lies outside Figure 2.
-    pub remark: Option<String>,
+    pub not_reached_reason: Option<String>,
 }
 
 /// One rule of Figure 2.
@@ -68,10 +68,10 @@ impl ReceiverChecks {
         let names = Names::from_world(session.world());
         let Some((_, flight)) = session.world().messages_in_flight().find(|it| it.0 == id) else {
             let receipt = find_receipt(session, id)?;
-            let title = tr!("receiver.title", member = names.member(receipt.sent.to));
+            let title = tr!("receiver.title", member = names.member(receipt.envelope.to));
             return Some(assemble(
                 title,
-                rules_for(&receipt.sent.message)?,
+                rules_for(&receipt.envelope.message)?,
                 outcomes(session, &receipt, &names),
             ));
         };
@@ -113,7 +113,7 @@ pub(super) fn rules_for(message: &Message) -> Option<&'static [Key]> {
 }
 
 fn assemble(title: String, rules: &[Key], outcomes: Outcomes) -> ReceiverChecks {
-    let remark = outcomes.as_ref().err().cloned();
+    let not_reached_reason = outcomes.as_ref().err().cloned();
     let mut outcomes = outcomes.unwrap_or_default().into_iter();
     let checks = rules.iter().map(|rule| {
         let (outcome, detail) = outcomes.next().unwrap_or((NotReached, String::new()));
@@ -126,7 +126,7 @@ fn assemble(title: String, rules: &[Key], outcomes: Outcomes) -> ReceiverChecks 
     ReceiverChecks {
         title,
         checks: checks.collect(),
-        remark,
+        not_reached_reason,
     }
 }
 
@@ -142,23 +142,23 @@ fn outcomes(session: &Session, receipt: &Receipt, names: &Names) -> Outcomes {
     found.unwrap_or_else(|| {
         Err(tr!(
             "receiver.ignored",
-            member = names.member(receipt.sent.to)
+            member = names.member(receipt.envelope.to)
         ))
     })
 }
 
 /// Returns `None` if the receiver ignored the message. `before` is the world before the delivery.
 fn outcomes_in(before: &World, receipt: &Receipt, names: &Names) -> Option<Outcomes> {
-    let (sent, term) = (receipt.sent, receipt.sent.term?);
+    let (sent, term) = (receipt.envelope, receipt.envelope.term?);
     let server = before.member(sent.to)?.server()?;
     if server.membership().was_removed(sent.from)
-        || receipt.has(|it| matches!(it, Event::Nonsense { .. }))
+        || receipt.has_event(|it| matches!(it, Event::Nonsense { .. }))
     {
         return None;
     }
     let node = server.node();
     // The receiver's timer may have started an election in the same step.
-    let has_campaigned = receipt.has(|it| {
+    let has_campaigned = receipt.has_event(|it| {
         matches!(
             it,
             Event::RoleChanged {
@@ -168,8 +168,8 @@ fn outcomes_in(before: &World, receipt: &Receipt, names: &Names) -> Option<Outco
         )
     });
     let own_term = Term(node.term().0 + u64::from(has_campaigned));
-    let term_detail = compare(term.0, own_term.0);
-    if receipt.has(|it| {
+    let term_detail = format_comparison(term.0, own_term.0);
+    if receipt.has_event(|it| {
         matches!(
             it,
             Event::StaleMessage { .. }
@@ -188,7 +188,9 @@ fn outcomes_in(before: &World, receipt: &Receipt, names: &Names) -> Option<Outco
             ..
         } => vote_outcomes(node, receipt, (last_index, last_term), names)?,
         // Only a member with the rule `step-down` disabled keeps a lower term.
-        _ if term > own_term && !receipt.has(|it| matches!(it, Event::RoleChanged { .. })) => {
+        _ if term > own_term
+            && !receipt.has_event(|it| matches!(it, Event::RoleChanged { .. })) =>
+        {
             return None;
         }
         _ => append_outcomes(node, receipt)?,
@@ -202,14 +204,14 @@ fn append_outcomes(node: &Node, receipt: &Receipt) -> Option<Outcomes> {
         prev_index,
         prev_term,
         ..
-    } = receipt.sent.message
+    } = receipt.envelope.message
     else {
         return None;
     };
     if node.conf().voters.is_empty() {
         return Some(Err(tr!("receiver.needs-snapshot").to_owned()));
     }
-    let comparison = compare_entry(prev_index, node.term_at(prev_index), prev_term);
+    let comparison = format_entry_comparison(prev_index, node.term_at(prev_index), prev_term);
     if receipt.is_rejected() {
         return Some(Ok(vec![(Failed, comparison)]));
     }
@@ -253,7 +255,7 @@ fn vote_outcomes(
     last: (Index, Term),
     names: &Names,
 ) -> Option<Outcomes> {
-    let (candidate, term) = (receipt.sent.from, receipt.sent.term?);
+    let (candidate, term) = (receipt.envelope.from, receipt.envelope.term?);
     let vote = match node.vote().filter(|_| node.term() == term) {
         None => (Passed, tr!("receiver.no-vote", term = term)),
         Some(vote) => passed_unless_disabled(
@@ -262,7 +264,7 @@ fn vote_outcomes(
         ),
     };
     let own = (node.last_index(), node.term_at(node.last_index())?);
-    let logs = compare_last_entries(last, own);
+    let logs = format_last_entry_comparison(last, own);
     Some(match receipt.verdict()? {
         VoteVerdict::Granted => Ok(vec![
             vote,
@@ -288,7 +290,7 @@ fn passed_unless_disabled(holds: bool, detail: String) -> (CheckOutcome, String)
     }
 }
 
-fn compare(left: u64, right: u64) -> String {
+fn format_comparison(left: u64, right: u64) -> String {
     let sign = match left.cmp(&right) {
         std::cmp::Ordering::Less => '<',
         std::cmp::Ordering::Equal => '=',
@@ -298,7 +300,7 @@ fn compare(left: u64, right: u64) -> String {
 }
 
 /// Describes the consistency check, in which the receiver has the term `found` at `index`.
-pub(crate) fn compare_entry(index: Index, found: Option<Term>, expected: Term) -> String {
+pub(crate) fn format_entry_comparison(index: Index, found: Option<Term>, expected: Term) -> String {
     match found {
         _ if index == Index(0) => tr!("receiver.log-start").to_owned(),
         None => tr!("receiver.no-entry", index = index),
@@ -314,18 +316,21 @@ pub(crate) fn compare_entry(index: Index, found: Option<Term>, expected: Term) -
 }
 
 /// Describes the election restriction. The candidate's number comes first.
-pub(crate) fn compare_last_entries(candidate: (Index, Term), voter: (Index, Term)) -> String {
+pub(crate) fn format_last_entry_comparison(
+    candidate: (Index, Term),
+    voter: (Index, Term),
+) -> String {
     if candidate.1 != voter.1 {
         tr!(
             "receiver.last-term",
-            terms = compare(candidate.1.0, voter.1.0)
+            terms = format_comparison(candidate.1.0, voter.1.0)
         )
     } else if voter.0 == Index(0) {
         tr!("receiver.empty-logs").to_owned()
     } else {
         tr!(
             "receiver.last-index",
-            indexes = compare(candidate.0.0, voter.0.0)
+            indexes = format_comparison(candidate.0.0, voter.0.0)
         )
     }
 }

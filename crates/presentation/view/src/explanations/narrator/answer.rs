@@ -2,7 +2,7 @@
 
 use super::choose::choose_claim;
 use super::claim::Claim;
-use super::context::{Facts, is_safe};
+use super::context::{Facts, safety_properties_hold};
 use super::placeholders::EntryNaming;
 use super::statement::Source;
 use super::subjects::commits::CommitClaim;
@@ -55,11 +55,11 @@ pub struct QuorumOverlap {
 
 /// Explains the sentence at the playhead. Returns `None` unless [`Narration::has_answer`](super::Narration::has_answer).
 pub fn answer(session: &Session) -> Option<Answer> {
-    answer_with(session, EntryNaming::Value)
+    answer_with_naming(session, EntryNaming::Value)
 }
 
 /// Like [`answer`], with a choice of how entries are named.
-pub fn answer_with(session: &Session, naming: EntryNaming) -> Option<Answer> {
+pub fn answer_with_naming(session: &Session, naming: EntryNaming) -> Option<Answer> {
     match choose_claim(session).0 {
         Claim::Event(EventClaim::Failure(event)) => explain_failure(session, &event),
         claim @ Claim::Commit(CommitClaim::Committed { leader, .. }) => explain_claim(
@@ -73,7 +73,7 @@ pub fn answer_with(session: &Session, naming: EntryNaming) -> Option<Answer> {
             entry,
             has_deleted: None,
             ..
-        }) => answer_for_commit_with(session, Topic::Entry(entry.index, entry.term), naming)
+        }) => answer_for_commit(session, Topic::Entry(entry.index, entry.term), naming)
             .or_else(|| explain_claim(session, &claim, &[], naming)),
         claim => explain_claim(session, &claim, &[], naming),
     }
@@ -113,11 +113,7 @@ pub fn answer_for_no_op(session: &Session, topic: Topic) -> Option<Answer> {
 }
 
 /// Explains why an entry or a write is committed. Returns `None` for any other topic.
-pub fn answer_for_commit_with(
-    session: &Session,
-    topic: Topic,
-    naming: EntryNaming,
-) -> Option<Answer> {
+pub fn answer_for_commit(session: &Session, topic: Topic, naming: EntryNaming) -> Option<Answer> {
     let entry = match topic {
         Topic::Entry(index, term) => EntryId {
             index,
@@ -127,7 +123,8 @@ pub fn answer_for_commit_with(
         Topic::Operation(write) => EntryId::of_write(session, write)?.0,
         _ => return None,
     };
-    let commit = commit_quorum(session, entry.index, entry.term).filter(|_| is_safe(session))?;
+    let commit = commit_quorum(session, entry.index, entry.term)
+        .filter(|_| safety_properties_hold(session))?;
     let acks = Some(Tally::new(&commit.voters, &commit.acked)).filter(|it| it.missing() == 0)?;
     let claim = Claim::Commit(CommitClaim::Committed {
         leader: commit.leader,
@@ -155,10 +152,10 @@ fn explain_claim(
     let (rule, disabled_rule) = match template.source {
         Source::Text(key) => (tr(key).to_owned(), None),
         Source::Raft(rule) => {
-            let is_off = !session.options().raft.rules.is_on(rule);
+            let is_disabled = !session.options().raft.rules.is_on(rule);
             (
                 cite(rules::protected_property(rule), rules::rule_citation(rule)),
-                is_off.then(|| rules::consequence_if_off(rule)),
+                is_disabled.then(|| rules::consequence_if_off(rule)),
             )
         }
     };
@@ -196,12 +193,12 @@ fn explain_failure(session: &Session, event: &TraceEvent) -> Option<Answer> {
         }
         _ => (Topic::Violation(event.step), YOU_ARE_INFRA3),
     };
-    let mut why = explain(session, topic);
+    let mut explanation = explain(session, topic);
     Some(Answer {
-        question: why.question,
-        text: why.chain.pop()?.sentence,
+        question: explanation.question,
+        text: explanation.reasons.pop()?.text,
         overlap: None,
-        rule: why.rule.map_or_else(
+        rule: explanation.rule.map_or_else(
             || tr!("answer.rule.membership").to_owned(),
             |it| cite(it.property, it.section),
         ),

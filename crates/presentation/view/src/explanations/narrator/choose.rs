@@ -59,7 +59,7 @@ impl Facts<'_> {
             .or_else(|| self.waiting_request())
             .or_else(|| self.quorum_loss().map(or_campaign))
             .or_else(|| self.stale_leader().map(Health))
-            .or_else(|| self.leader_cut_off().map(Health))
+            .or_else(|| self.leader_without_quorum().map(Health))
             .or_else(|| self.uncommitted_tail().map(Commit))
             .or_else(|| self.members_behind().map(Repair))
             .or_else(|| {
@@ -95,7 +95,7 @@ impl Facts<'_> {
     /// Reports a request that is not making progress. Later news about the cluster takes priority.
     fn waiting_request(&self) -> Option<Claim> {
         let elected = latest_election(self.session).map(|(.., at)| at.time);
-        let is_news = |request: &Operation| {
+        let is_new = |request: &Operation| {
             let is_fault = |action: &Action| !matches!(action, Action::Request { .. });
             elected < Some(request.called)
                 && !self.has_acted_since(request.called.after(1), is_fault)
@@ -104,7 +104,7 @@ impl Facts<'_> {
         let mut waiting = self.recent_requests().filter_map(|request| {
             let is_waiting = request.returned.is_none();
             // A crash of the client's member ends the request, but the next leader may still commit it.
-            let is_relevant = is_waiting && is_news(request)
+            let is_relevant = is_waiting && is_new(request)
                 || elected < Some(request.called) && awaits_election();
             is_relevant.then(|| self.stuck_request(request))?
         });

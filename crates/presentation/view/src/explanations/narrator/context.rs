@@ -126,7 +126,7 @@ impl<'a> Facts<'a> {
     }
 
     /// Returns the voters that an active leader is connected to, if they are less than a quorum.
-    pub fn reach_if_cut_off(&self, leader: &Node) -> Option<Tally> {
+    pub fn reachable_voters_if_no_quorum(&self, leader: &Node) -> Option<Tally> {
         self.world
             .member(leader.id())
             .filter(|it| is_running_unpaused(it))?;
@@ -183,7 +183,7 @@ impl<'a> Facts<'a> {
 }
 
 /// Returns whether Raft's safety properties hold in this run. Claims about an entry's future depend on them.
-pub(super) fn is_safe(session: &Session) -> bool {
+pub(super) fn safety_properties_hold(session: &Session) -> bool {
     use Rule::{CheckQuorum, LeaderStickiness, NoopAtStart, PreVote, RandomTimeouts};
     let mut disabled = session.options().raft.rules.switched_off();
     !session.checker().is_violated()

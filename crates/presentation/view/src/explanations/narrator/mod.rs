@@ -39,7 +39,7 @@ pub use reading::ReadingTimer;
 pub use scanner::{Scanner, SentenceId};
 pub use stepping::{step_to_next_sentence, step_to_previous_sentence, suits_sentence_steps};
 pub use {
-    answer::{answer_for_commit_with, answer_for_missing_key, answer_for_no_op, answer_with},
+    answer::{answer_for_commit, answer_for_missing_key, answer_for_no_op, answer_with_naming},
     outlook::Outlook,
     placeholders::EntryNaming,
 };
@@ -78,11 +78,11 @@ pub struct Narration {
 
 /// Describes the run at the playhead in one sentence.
 pub fn narrate(session: &Session) -> Narration {
-    narrate_with(session, EntryNaming::Value)
+    narrate_with_naming(session, EntryNaming::Value)
 }
 
 /// Like [`narrate`], with a choice of how entries are named.
-pub fn narrate_with(session: &Session, naming: EntryNaming) -> Narration {
+pub fn narrate_with_naming(session: &Session, naming: EntryNaming) -> Narration {
     let (claim, shown_until) = choose::choose_claim(session);
     let (statement, mut args) = claim.describe(session);
     args.naming = naming;

@@ -2,7 +2,7 @@
 
 use super::context::ClientRequest;
 use crate::facts::attempts::attempt_number;
-use crate::facts::shown_key::is_clear_without_key;
+use crate::facts::shown_key::can_omit_key;
 use crate::facts::write_state::EntryId;
 use crate::model::frame::TextSpan;
 use crate::model::member_names::Names;
@@ -122,7 +122,9 @@ impl<'a> Placeholders<'a> {
         let operation = find_operation(self.session.operations(), request.id);
 
         self.attempt = operation.and_then(|it| attempt_number(self.session, it));
-        let value = self.written(request.id).or_else(|| operation.map(command));
+        let value = self
+            .write_text(request.id)
+            .or_else(|| operation.map(command));
         self.values.extend(value.map(|value| ("value", value)));
         self.text("client", &client_name(request.client))
             .member("via", request.via)
@@ -144,7 +146,7 @@ impl<'a> Placeholders<'a> {
             .write
             .and_then(|id| find_operation(self.session.operations(), id));
         self.attempt = write.and_then(|it| attempt_number(self.session, it));
-        let value = entry.write.and_then(|id| self.written(id));
+        let value = entry.write.and_then(|id| self.write_text(id));
         let number = || text_span(entry_range_text(Some((entry.index, entry.index))));
         self.add("value", value.unwrap_or_else(number));
         self.named_entry = Some(entry);
@@ -153,7 +155,7 @@ impl<'a> Placeholders<'a> {
 
     /// Returns the command of a delete, or the key and value of a put. The key that the playground and most lessons use
     /// goes without saying.
-    fn written(&self, write: OperationId) -> Option<TextSpan> {
+    fn write_text(&self, write: OperationId) -> Option<TextSpan> {
         let operation = find_operation(self.session.operations(), write)?;
         let put = match operation.request()? {
             Request::Put(put) => put,
@@ -161,7 +163,7 @@ impl<'a> Placeholders<'a> {
             _ => return None,
         };
         let (key, value) = (lossy_text(&put.key), lossy_text(&put.value));
-        Some(if is_clear_without_key(&key, &value) {
+        Some(if can_omit_key(&key, &value) {
             TextSpan::Code(truncate_value(&value, MAX_VALUE_WIDTH))
         } else {
             key_and_value(&key, &value)

@@ -2,7 +2,7 @@
 
 use super::choose::choose_claim;
 use super::claim::Claim;
-use super::statement::{Gist, Sentence, Stop};
+use super::statement::{Gist, Sentence, StopPolicy};
 use super::subjects::health::HealthClaim;
 use crate::model::member_names::Names;
 use quorum_sim::SimTime;
@@ -17,19 +17,19 @@ pub struct SentenceId {
 }
 
 /// The status line at one moment.
-pub(super) struct Shown {
+pub(super) struct ShownStatusLine {
     claim: Claim,
     /// The message of the sentence, or `None` if it quotes an event.
     message: Option<Key>,
     pub text: String,
     pub gist: Gist,
-    pub stop: Stop,
+    pub stop: StopPolicy,
 }
 
-impl Shown {
-    fn new(claim: Claim, session: &Session) -> Shown {
+impl ShownStatusLine {
+    fn new(claim: Claim, session: &Session) -> ShownStatusLine {
         let (statement, args) = claim.describe(session);
-        Shown {
+        ShownStatusLine {
             claim,
             message: match statement.sentence {
                 Sentence::Message(key) => Some(key),
@@ -37,7 +37,7 @@ impl Shown {
             },
             text: Names::default().plain_text(&statement.text(&args)),
             gist: statement.gist,
-            stop: statement.stop,
+            stop: statement.with_stop_policy,
         }
     }
 }
@@ -45,7 +45,7 @@ impl Shown {
 /// A copy of a session that advances one event at a time, since several acknowledgements can arrive at one moment.
 pub struct Scanner {
     pub(super) session: Session,
-    pub(super) shown: Shown,
+    pub(super) shown: ShownStatusLine,
     shown_until: Option<SimTime>,
 }
 
@@ -53,7 +53,7 @@ impl Scanner {
     pub fn new(session: Session) -> Scanner {
         let (claim, shown_until) = choose_claim(&session);
         Scanner {
-            shown: Shown::new(claim, &session),
+            shown: ShownStatusLine::new(claim, &session),
             session,
             shown_until,
         }
@@ -95,7 +95,7 @@ impl Scanner {
     }
 
     /// Like [`Scanner::advance`], but also returns the result of [`Scanner::observe`].
-    pub(super) fn advance_observing(&mut self, limit: SimTime) -> Option<Option<Shown>> {
+    pub(super) fn advance_observing(&mut self, limit: SimTime) -> Option<Option<ShownStatusLine>> {
         let next = self.next_time().filter(|at| *at <= limit)?;
         if self.next_step_time() != Some(next) {
             advance_to(&mut self.session, next);
@@ -106,11 +106,11 @@ impl Scanner {
     }
 
     /// Updates the status line, and returns the old one if it may differ. An action can renumber a write's attempts.
-    pub(super) fn observe(&mut self, is_action: bool) -> Option<Shown> {
+    pub(super) fn observe(&mut self, is_action: bool) -> Option<ShownStatusLine> {
         let (claim, shown_until) = choose_claim(&self.session);
         self.shown_until = shown_until;
         (is_action || claim != self.shown.claim)
-            .then(|| std::mem::replace(&mut self.shown, Shown::new(claim, &self.session)))
+            .then(|| std::mem::replace(&mut self.shown, ShownStatusLine::new(claim, &self.session)))
     }
 
     fn next_step_time(&self) -> Option<SimTime> {

@@ -21,7 +21,7 @@ pub(super) struct Statement {
     pub entry: Option<EntryId>,
     pub tone: WriteTone,
     pub gist: Gist,
-    pub stop: Stop,
+    pub with_stop_policy: StopPolicy,
 }
 
 pub(super) enum Sentence {
@@ -51,7 +51,7 @@ pub(super) enum Instance {
 
 /// The way in which *Step* stops at a new sentence.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-pub(super) enum Stop {
+pub(super) enum StopPolicy {
     /// A large cluster skips the sentence, unless its [`Gist`] is new.
     Normal,
     Always,
@@ -94,17 +94,17 @@ macro_rules! why {
 pub(super) use why;
 
 /// Creates a statement from a message and its answer.
-pub(super) fn say(message: Key, answer: AnswerTemplate) -> Statement {
+pub(super) fn new_statement(message: Key, answer: AnswerTemplate) -> Statement {
     Statement {
         sentence: Sentence::Message(message),
         answer: Some(answer),
-        ..quote(Vec::new())
+        ..verbatim_statement(Vec::new())
     }
-    .read_as(message)
+    .with_gist_message(message)
 }
 
 /// Creates a statement from finished text.
-pub(super) fn quote(text: Vec<TextSpan>) -> Statement {
+pub(super) fn verbatim_statement(text: Vec<TextSpan>) -> Statement {
     Statement {
         sentence: Sentence::Verbatim(text),
         answer: None,
@@ -115,7 +115,7 @@ pub(super) fn quote(text: Vec<TextSpan>) -> Statement {
             message: None,
             instance: None,
         },
-        stop: Stop::Normal,
+        with_stop_policy: StopPolicy::Normal,
     }
 }
 
@@ -128,7 +128,7 @@ impl Statement {
     }
 
     /// Shares the reading time of `message`, which this sentence continues or varies. Resets the instance.
-    pub fn read_as(mut self, message: Key) -> Statement {
+    pub fn with_gist_message(mut self, message: Key) -> Statement {
         self.gist = Gist {
             message: Some(message),
             instance: None,
@@ -137,37 +137,40 @@ impl Statement {
     }
 
     /// Asks for new reading time whenever `instance` changes.
-    pub fn per(mut self, instance: Instance) -> Statement {
+    pub fn with_instance(mut self, instance: Instance) -> Statement {
         self.gist.instance = Some(instance);
         self
     }
 
-    pub fn about(self, details: Option<Topic>) -> Statement {
+    pub fn with_details(self, details: Option<Topic>) -> Statement {
         Statement { details, ..self }
     }
 
     pub fn about_request(self, request: ClientRequest) -> Statement {
-        self.about(Some(Topic::Operation(request.id)))
-            .per(Instance::Request(request.id))
+        self.with_details(Some(Topic::Operation(request.id)))
+            .with_instance(Instance::Request(request.id))
     }
 
     pub fn about_entry(mut self, entry: EntryId) -> Statement {
         self.entry = Some(entry);
-        self.about(Some(Topic::Entry(entry.index, entry.term)))
-            .per(Instance::Entry(entry.index))
+        self.with_details(Some(Topic::Entry(entry.index, entry.term)))
+            .with_instance(Instance::Entry(entry.index))
     }
 
     /// Makes *Step* stop at one short of the quorum and at the quorum, whatever the cluster's size.
-    pub fn counting(self, tally: &Tally) -> Statement {
+    pub fn with_quorum_stops(self, tally: &Tally) -> Statement {
         match tally.missing() {
-            0 => self.stop(Stop::AtQuorum),
-            1 => self.stop(Stop::Always),
+            0 => self.with_stop_policy(StopPolicy::AtQuorum),
+            1 => self.with_stop_policy(StopPolicy::Always),
             _ => self,
         }
     }
 
-    pub fn stop(self, stop: Stop) -> Statement {
-        Statement { stop, ..self }
+    pub fn with_stop_policy(self, with_stop_policy: StopPolicy) -> Statement {
+        Statement {
+            with_stop_policy,
+            ..self
+        }
     }
 
     pub fn good(self) -> Statement {

@@ -2,8 +2,8 @@
 //!
 //! Whether a moment is a stop depends only on that moment and the one before, so both directions find the same stops.
 
-use super::scanner::{Scanner, Shown, advance_to};
-use super::statement::Stop;
+use super::scanner::{Scanner, ShownStatusLine, advance_to};
+use super::statement::StopPolicy;
 use crate::facts::auto_speed::has_workload;
 use quorum_sim::SimTime;
 use quorum_timeline::{Position, Session};
@@ -11,7 +11,7 @@ use quorum_timeline::{Position, Session};
 /// The time without a new sentence after which the search skips ahead. It covers etcd's default timeouts.
 pub(super) const SEARCH_US: u64 = 10_000_000;
 /// The distance from the start of a sentence at which a step ends, so that new messages have left their senders.
-const LANDING_US: u64 = 4_000;
+const STOP_OFFSET_US: u64 = 4_000;
 /// The most voters whose responses each get a step.
 const MAX_COUNTED_VOTERS: usize = 9;
 
@@ -24,7 +24,7 @@ pub fn suits_sentence_steps(session: &Session) -> bool {
 /// playhead or of a later action, commit or election in the recording.
 pub fn step_to_next_sentence(session: &mut Session) -> bool {
     let start = Scanner::new(session.clone()).next_stop(SimTime(u64::MAX));
-    start.map(|it| land(session, it)).is_some()
+    start.map(|it| seek_just_after(session, it)).is_some()
 }
 
 /// Moves the playhead into the previous sentence. Returns `false` if the current one is the first.
@@ -53,7 +53,7 @@ pub fn step_to_previous_sentence(session: &mut Session) -> bool {
                 .chain(later_stops),
         );
         if let [.., previous, _] = stops[..] {
-            land(session, previous);
+            seek_just_after(session, previous);
             return true;
         }
         if is_at_start {
@@ -64,13 +64,13 @@ pub fn step_to_previous_sentence(session: &mut Session) -> bool {
 }
 
 /// Moves the playhead to just after `start`, at most halfway to the next change.
-fn land(session: &mut Session, start: Position) {
+fn seek_just_after(session: &mut Session, start: Position) {
     session.seek_position(start.min(session.end()));
     while session.steps() < start.step && session.step() {}
     advance_to(session, start.time);
     let mut scanner = Scanner::new(session.clone());
-    if scanner.shown.stop != Stop::AtQuorum {
-        let limit = start.time.after(2 * LANDING_US);
+    if scanner.shown.stop != StopPolicy::AtQuorum {
+        let limit = start.time.after(2 * STOP_OFFSET_US);
         let change = scanner
             .next_change(limit)
             .map_or(limit, |_| scanner.session.now());
@@ -94,7 +94,7 @@ impl Scanner {
                 .is_some_and(|it| (it.step, it.time) == (session.steps(), session.now()));
             let is_notable = is_action
                 || shown.gist != before.gist
-                || shown.stop != Stop::Normal
+                || shown.stop != StopPolicy::Normal
                 || session.world().conf_state().voters.len() <= MAX_COUNTED_VOTERS;
             if is_notable && shown.text != before.text {
                 return Some(session.position());
@@ -106,7 +106,7 @@ impl Scanner {
     }
 
     /// Advances to the next action or the next claim, up to the time `limit`. Returns what was shown before it.
-    fn next_change(&mut self, limit: SimTime) -> Option<Shown> {
+    fn next_change(&mut self, limit: SimTime) -> Option<ShownStatusLine> {
         loop {
             if let Some(before) = self.advance_observing(limit)? {
                 return Some(before);
@@ -115,7 +115,7 @@ impl Scanner {
     }
 
     /// Skips to the next recorded action, or to shortly before a commit or an election, as after a lease expires.
-    fn skip_idle_time(&mut self, limit: SimTime) -> Option<Shown> {
+    fn skip_idle_time(&mut self, limit: SimTime) -> Option<ShownStatusLine> {
         let session = &mut self.session;
         let (summary, world) = (session.summary(), session.world());
         let markers = if world.has_kubernetes() || has_workload(world) {

@@ -26,7 +26,7 @@ pub(crate) enum DemoClaim {
     },
     Reconciling {
         running: usize,
-        wanted: u64,
+        desired: u64,
     },
     Serving(usize),
     Created(usize),
@@ -68,8 +68,8 @@ impl DemoClaim {
             DemoClaim::WorkerDown { worker, .. } => {
                 return tr!("shop.waits-to-replace", worker = worker);
             }
-            DemoClaim::Reconciling { running, wanted } => {
-                return tr!("shop.changes", n = running, wanted = wanted);
+            DemoClaim::Reconciling { running, desired } => {
+                return tr!("shop.changes", n = running, wanted = desired);
             }
             DemoClaim::Serving(0) => key!("shop.none-wanted"),
             DemoClaim::Serving(1) => key!("shop.one-serves"),
@@ -103,7 +103,7 @@ fn etcd_down_claim(kube: &KubernetesStatus, kubectl_has_failed: bool) -> DemoCla
 }
 
 fn etcd_up_claim(kube: &KubernetesStatus) -> DemoClaim {
-    let (running, wanted) = (kube.running_pods(), kube.wanted.unwrap_or(0));
+    let (running, desired) = (kube.running_pods(), kube.wanted.unwrap_or(0));
     let unnoticed = find_worker_with_dead_pod(kube, |worker, pod| !worker.runs && pod.has_address);
     let crashed = unnoticed.or(find_worker_with_dead_pod(kube, |worker, _| !worker.runs));
     match crashed {
@@ -112,14 +112,14 @@ fn etcd_up_claim(kube: &KubernetesStatus) -> DemoClaim {
             worker,
             gets_traffic: unnoticed.is_some(),
         },
-        None if running as u64 != wanted
+        None if running as u64 != desired
             || kube.dead_endpoints() > 0
             || kube.serving_pods() < running =>
         {
-            DemoClaim::Reconciling { running, wanted }
+            DemoClaim::Reconciling { running, desired }
         }
         None => match kube.pods().filter(|pod| pod.is_new).count() {
-            new if new == 0 || wanted == 0 => DemoClaim::Serving(running),
+            new if new == 0 || desired == 0 => DemoClaim::Serving(running),
             new => DemoClaim::Created(new),
         },
     }

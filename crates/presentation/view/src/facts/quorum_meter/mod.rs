@@ -68,7 +68,7 @@ impl QuorumMeter {
         match &self.subject {
             MeterSubject::Write { value, .. } => {
                 let value = ("value", TextSpan::Code(shorten(value)));
-                match self.attempt {
+                match self.attempt_number {
                     Some(n) => tr_spans(key!("meter.attempt"), &[value, ("n", text_span(n))]),
                     None => tr_spans(key!("meter.write"), &[value]),
                 }
@@ -265,11 +265,11 @@ fn leader_meter(session: &Session, key: &str, leader: &Node) -> Option<QuorumMet
         is_shown.then_some((entry, at))
     });
     let just_elected = markers_newest_first(session)
-        .take_while(|mark| is_recent(mark.at.time))
-        .find(|mark| mark.what == MarkerKind::Elected(leader.id(), leader.term()));
+        .take_while(|marker| is_recent(marker.at.time))
+        .find(|marker| marker.what == MarkerKind::Elected(leader.id(), leader.term()));
     let (meter, at) = match (just_committed, just_elected) {
         (Some((entry, at)), _) => (meter_for_write(session, leader, entry, key), at),
-        (None, Some(mark)) => (campaign_meter(session, leader), mark.at.time),
+        (None, Some(marker)) => (campaign_meter(session, leader), marker.at.time),
         (None, None) => return Some(meter_for_write(session, leader, pending?, key)),
     };
     Some(QuorumMeter {
@@ -371,7 +371,7 @@ pub(crate) fn meter_for_write(
         tallies: tally_voter_sets(leader.conf(), &counted),
         state,
         candidates: Vec::new(),
-        attempt: OperationId::from_payload(&entry.payload)
+        attempt_number: OperationId::from_payload(&entry.payload)
             .and_then(|id| attempt_number(session, find_operation(session.operations(), id)?)),
         shown_until: None,
         finished_at: None,
@@ -412,7 +412,7 @@ pub(crate) fn campaign_meter(session: &Session, node: &Node) -> QuorumMeter {
         tallies: tally_voter_sets(node.conf(), &counted),
         state,
         candidates: Vec::new(),
-        attempt: None,
+        attempt_number: None,
         shown_until: None,
         finished_at: None,
     }
@@ -434,7 +434,7 @@ pub(crate) fn meter_from_ballots(candidate: &MemberView) -> QuorumMeter {
         }],
         state: MeterState::Counting,
         candidates: Vec::new(),
-        attempt: None,
+        attempt_number: None,
         shown_until: None,
         finished_at: None,
     }

@@ -49,7 +49,7 @@ pub(super) fn read_meter(session: &Session, leader: &Node) -> Option<QuorumMeter
                 tallies: tally_voter_sets(leader.conf(), &counted),
                 state,
                 candidates: Vec::new(),
-                attempt: None,
+                attempt_number: None,
                 shown_until: finished_at.map(|at| at.after(RESULT_SHOWN_US)),
                 finished_at,
             }

@@ -44,7 +44,7 @@ pub(super) fn split_vote_meter(session: &Session, group: &[NodeId]) -> Option<Qu
         } else {
             MeterState::NoQuorum
         },
-        attempt: None,
+        attempt_number: None,
         shown_until: None,
         finished_at: None,
     })

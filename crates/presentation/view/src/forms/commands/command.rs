@@ -34,11 +34,11 @@ enum_table! {
         Isolate: (key!("command.isolate"), Main, &[], |b| b.link_fault(LinkFault::Cut));
         Rejoin: (key!("command.rejoin"), Main, &[], |b| b.link_fault(LinkFault::Mend));
         TimeOut: (key!("command.time-out"), Main, &[], |b| b.member_fault(MemberFault::TimeOut));
-        Transfer: (key!("command.transfer"), Process, &[], |b| b.transfer_leadership());
-        Slow: (key!("command.slow"), Process, &[MessageDelay], |b| {
+        TransferLeadership: (key!("command.transfer"), Process, &[], |b| b.transfer_leadership());
+        SlowProcess: (key!("command.slow"), Process, &[MessageDelay], |b| {
             b.member_fault(MemberFault::Slow(b.param(MessageDelay)))
         });
-        Stall: (key!("command.stall"), Disk, &[], |b| b.member_fault(MemberFault::Stall));
+        StallDisk: (key!("command.stall"), Disk, &[], |b| b.member_fault(MemberFault::Stall));
         ResumeDisk: (key!("command.resume-disk"), Disk, &[], |b| b.member_fault(MemberFault::Unstall));
         SlowDisk: (key!("command.slow-disk"), Disk, &[DiskWrite, DiskSync, DiskJitter], |b| b.slow_disk());
         /// Crashes a member in the middle of a disk write, leaving a torn write.
@@ -48,8 +48,8 @@ enum_table! {
             b.member_fault(MemberFault::Damage(b.param(RecordOffset)))
         });
         Wipe: (key!("command.wipe"), Disk, &[], |b| b.member_fault(MemberFault::Wipe));
-        Expire: (key!("command.expire"), Disk, &[], |b| MemberFault::Expire.action(b.target_machine()));
-        Renew: (key!("command.renew"), Disk, &[], |b| MemberFault::Renew.action(b.target_machine()));
+        ExpireCertificates: (key!("command.expire"), Disk, &[], |b| MemberFault::Expire.action(b.target_machine()));
+        RenewCertificates: (key!("command.renew"), Disk, &[], |b| MemberFault::Renew.action(b.target_machine()));
         ClockRate: (key!("command.clock-rate"), Clock, &[ClockRate], |b| b.set_clock_rate());
         ClockJump: (key!("command.clock-jump"), Clock, &[ClockJump], |b| {
             b.member_fault(MemberFault::ClockJump(b.param(ClockJump)))
@@ -95,8 +95,8 @@ impl Command {
             Command::Restart => Command::Crash,
             Command::Resume => Command::Pause,
             Command::Rejoin => Command::Isolate,
-            Command::ResumeDisk => Command::Stall,
-            Command::Renew => Command::Expire,
+            Command::ResumeDisk => Command::StallDisk,
+            Command::RenewCertificates => Command::ExpireCertificates,
             Command::ResetLatency => Command::SlowLink,
             Command::ReleaseMessage => Command::HoldMessage,
             _ => return None,
@@ -209,17 +209,17 @@ fn member_commands(world: &World, member: &Member) -> Vec<Command> {
         (Command::Rejoin, has_others && is_isolated),
         (Command::Isolate, has_others && !is_isolated),
         (Command::TimeOut, can_be_elected),
-        (Command::Transfer, can_transfer),
-        (Command::Slow, is_up),
+        (Command::TransferLeadership, can_transfer),
+        (Command::SlowProcess, is_up),
         (Command::Stop, is_up),
         (Command::ResumeDisk, settings.stalled),
-        (Command::Stall, !settings.stalled),
+        (Command::StallDisk, !settings.stalled),
         (Command::SlowDisk, true),
         (Command::Corrupt, true),
         (Command::TornWrite, is_up),
         (Command::Wipe, !is_up),
-        (Command::Renew, is_secured && has_expired),
-        (Command::Expire, is_secured && !has_expired),
+        (Command::RenewCertificates, is_secured && has_expired),
+        (Command::ExpireCertificates, is_secured && !has_expired),
         (Command::ClockRate, true),
         (Command::ClockJump, true),
     ])

@@ -80,7 +80,7 @@ pub struct CommandView {
     /// The reason why the command is disabled, or `None` if it is enabled.
     pub disabled_reason: Option<String>,
     /// Whether the command accepts a duration, after which it is undone automatically.
-    pub can_end: bool,
+    pub accepts_duration: bool,
     /// Whether the setting that the command controls differs from its initial value, and so can be reset.
     pub changed: bool,
 }
@@ -99,7 +99,7 @@ pub fn command_views(
         CommandView {
             command,
             disabled_reason: error.map(|error| names.localize(&error)),
-            can_end: action.can_end(),
+            accepts_duration: action.can_end(),
             changed: values_to_reset_target(world, target, direction, command).is_some(),
         }
     };

@@ -34,7 +34,7 @@ fn only_one_of_two_opposite_commands_is_offered() {
         (Command::Crash, Command::Restart),
         (Command::Pause, Command::Resume),
         (Command::Isolate, Command::Rejoin),
-        (Command::Stall, Command::ResumeDisk),
+        (Command::StallDisk, Command::ResumeDisk),
     ];
     for (first, second) in opposites {
         let mut world = new_world(3);
@@ -101,7 +101,7 @@ fn one_way_cut_blocks_only_that_direction() {
 #[test]
 fn reset_values_restore_initial_settings() {
     let settings = [
-        (MEMBER_1, Command::Slow),
+        (MEMBER_1, Command::SlowProcess),
         (MEMBER_1, Command::SlowDisk),
         (MEMBER_1, Command::ClockRate),
         (LINK, Command::Delay),
@@ -206,12 +206,21 @@ fn client_starts_and_stops_a_workload() {
 fn transfer_makes_the_selected_member_leader() {
     let mut world = new_world(3);
     let list = available(&world, MEMBER_1);
-    assert!(!list.contains(&Command::Transfer), "there is no leader yet");
+    assert!(
+        !list.contains(&Command::TransferLeadership),
+        "there is no leader yet"
+    );
     world.advance_to(quorum_sim::SimTime(1_000_000));
     let leader = world.leader().unwrap().id();
     let other = NodeId(leader.0 % 3 + 1);
-    assert!(!available(&world, CommandTarget::Member(leader)).contains(&Command::Transfer));
-    execute(&mut world, CommandTarget::Member(other), Command::Transfer);
+    assert!(
+        !available(&world, CommandTarget::Member(leader)).contains(&Command::TransferLeadership)
+    );
+    execute(
+        &mut world,
+        CommandTarget::Member(other),
+        Command::TransferLeadership,
+    );
     world.advance_to(quorum_sim::SimTime(2_000_000));
     assert_eq!(world.leader().unwrap().id(), other);
 }

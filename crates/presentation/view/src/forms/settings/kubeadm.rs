@@ -140,7 +140,9 @@ mod tests {
     fn expired_certificates_show_only_on_their_member() {
         let session = session_with_expired_certificates();
         let expired = crate::frame(&session).members.into_iter();
-        let expired: Vec<bool> = expired.map(|member| member.machine.expired).collect();
+        let expired: Vec<bool> = expired
+            .map(|member| member.machine.has_expired_certificates)
+            .collect();
         assert_eq!(expired, [false, true, false]);
     }
 
@@ -149,19 +151,23 @@ mod tests {
         let mut session = session_with_expired_certificates();
         let member = session.world().member_on_machine(NodeId(2)).unwrap().id();
         let frame = crate::frame(&session);
-        assert_eq!(frame.vitals.reachable, 3, "existing connections stay open");
-        assert!(frame.links.is_empty());
+        assert_eq!(frame.health.reachable, 3, "existing connections stay open");
+        assert!(frame.faulty_links.is_empty());
         session.act(Action::Crash { member }).unwrap();
         session.act(Action::Restart { member }).unwrap();
         session.advance(2_000_000);
         let frame = crate::frame(&session);
-        assert_eq!(frame.vitals.reachable, 2);
+        assert_eq!(frame.health.reachable, 2);
         let member = Address::Member(member);
         let is_shut_out = |link: &LinkView| {
             let is_its_link = link.from == member || link.to == member;
-            link.refused && !link.cut && is_its_link && link.label == "certificates expired"
+            link.is_tls_rejected && !link.cut && is_its_link && link.label == "certificates expired"
         };
-        assert_eq!(frame.links.len(), 4, "two peers, both directions");
-        assert!(frame.links.iter().all(is_shut_out), "{:?}", frame.links);
+        assert_eq!(frame.faulty_links.len(), 4, "two peers, both directions");
+        assert!(
+            frame.faulty_links.iter().all(is_shut_out),
+            "{:?}",
+            frame.faulty_links
+        );
     }
 }

@@ -16,7 +16,7 @@ use quorum_raft::ReadMode;
 use quorum_raft::rules::Rule;
 use quorum_sim::PPM;
 use quorum_words::{Key, key, tr};
-pub use warnings::{OneWayLatencies, warnings_with_latencies};
+pub use warnings::{OneWayLatencies, option_warnings};
 
 /// Defines `Section` and `Field` from rows of the form `Variant: catalogue key, input kind, path in WorldOptions;`.
 macro_rules! fields {

@@ -13,7 +13,7 @@ fn has_warning(options: &WorldOptions, key: Key) -> bool {
 }
 
 fn warnings(options: &WorldOptions) -> Vec<String> {
-    warnings_with_latencies(options, &OneWayLatencies::uniform(options))
+    option_warnings(options, &OneWayLatencies::uniform(options))
 }
 
 fn options_with(change: impl FnOnce(&mut WorldOptions)) -> WorldOptions {

@@ -37,11 +37,11 @@ impl OneWayLatencies {
 }
 
 /// Returns localized warnings about `options` for a cluster whose links have different latencies.
-pub fn warnings_with_latencies(options: &WorldOptions, latencies: &OneWayLatencies) -> Vec<String> {
+pub fn option_warnings(options: &WorldOptions, latencies: &OneWayLatencies) -> Vec<String> {
     let mut warnings = Vec::new();
     push_timing_warnings(options, latencies, &mut warnings);
-    if let Some(silent) = all_heartbeats_lost_ppm(options) {
-        let share = format_decimal(silent, 10_000);
+    if let Some(all_lost_ppm) = all_heartbeats_lost_ppm(options) {
+        let share = format_decimal(all_lost_ppm, 10_000);
         warnings.push(tr!("warn.loss", share = share));
     }
     let client = options.client_network.latency_us;
@@ -127,9 +127,9 @@ fn all_heartbeats_lost_ppm(options: &WorldOptions) -> Option<u64> {
     let loss = u64::from(options.network.loss_ppm);
     let heartbeats = options.raft.election_timeout / options.raft.heartbeat_interval.max(1);
     let million = u64::from(PPM);
-    let mut silent = million;
+    let mut all_lost_ppm = million;
     for _ in 0..heartbeats.clamp(1, 64) {
-        silent = silent * loss / million;
+        all_lost_ppm = all_lost_ppm * loss / million;
     }
-    (options.members > 1 && silent >= WARNING_THRESHOLD_PPM).then_some(silent)
+    (options.members > 1 && all_lost_ppm >= WARNING_THRESHOLD_PPM).then_some(all_lost_ppm)
 }

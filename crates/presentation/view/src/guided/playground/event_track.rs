@@ -18,7 +18,7 @@ pub struct EventTrack {
     /// The bands on the track, in drawing order: first the leaders' terms, then the outages.
     pub segments: Vec<TrackSegment>,
     /// The places of the user's actions.
-    pub action_marks: Vec<f64>,
+    pub action_markers: Vec<f64>,
 }
 
 impl EventTrack {
@@ -71,13 +71,13 @@ impl EventTrack {
         track
             .segments
             .retain(|it| it.start_percent > 0.0 || it.term.is_some() || start > 0);
-        track.action_marks = actions
+        track.action_markers = actions
             .iter()
             .skip(setup_actions)
             .filter(|it| !it.action.is_scheduling_decision())
             .map(|it| track.percent_at(it.time))
             .collect();
-        track.action_marks.dedup();
+        track.action_markers.dedup();
         track
     }
 

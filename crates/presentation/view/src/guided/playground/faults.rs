@@ -26,7 +26,7 @@ pub enum CrashButton {
 /// 3. Crash the current leader.
 pub fn crash_button(session: &Session) -> CrashButton {
     let world = session.world();
-    let mut down = markers_newest_first(session).filter_map(|mark| match mark.what {
+    let mut down = markers_newest_first(session).filter_map(|marker| match marker.what {
         MarkerKind::Crashed(id) if !is_running(world, id) => Some(id),
         _ => None,
     });
@@ -69,11 +69,11 @@ pub fn partition_action(world: &World, clients: &mut ClientSettings) -> Option<A
     let [minority, rest] = splits
         .filter(|[minority, _]| leader.is_none_or(|leader| minority.contains(&leader)))
         .min_by_key(|[minority, rest]| {
-            let together = minority.contains(&a) == minority.contains(&b);
+            let is_same_side = minority.contains(&a) == minority.contains(&b);
             // The top member stays with the majority if possible, which keeps the line away from the clients' cards.
             let has_top = minority.contains(&ids[0]);
             let is_all_down = running(minority) == 0;
-            (is_all_down, together, Reverse(running(rest)), has_top)
+            (is_all_down, is_same_side, Reverse(running(rest)), has_top)
         })?;
     if minority.contains(&a) == minority.contains(&b) {
         let empty_side = if minority.contains(&a) {

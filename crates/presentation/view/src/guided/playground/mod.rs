@@ -35,7 +35,7 @@ use quorum_timeline::{Session, Setup};
 use std::ops::RangeInclusive;
 
 /// The key that both playground clients start with.
-pub const KEY: &str = crate::facts::shown_key::USUAL_KEY;
+pub const KEY: &str = crate::facts::shown_key::DEFAULT_KEY;
 /// The numbers of members that the playground supports.
 pub const CLUSTER_SIZES: RangeInclusive<usize> = 1..=9;
 
@@ -87,8 +87,9 @@ pub fn supports_session(session: &Session) -> bool {
     );
     let size = session.options().members;
     let ids: Vec<NodeId> = (1..=size as u64).map(NodeId).collect();
-    let is_plain =
-        |member: &MemberView| member.machine.remarks.is_empty() && member.machine.failure.is_none();
+    let is_plain = |member: &MemberView| {
+        member.machine.fault_labels.is_empty() && member.machine.startup_error.is_none()
+    };
     let replication = ReplicationView::new(session, "", &mut Cache::default());
     let is_partition = !replication.partition_sides.is_empty();
     let is_partition_cut = |link: &LinkView| is_partition && link.is_only_cut();
@@ -99,9 +100,9 @@ pub fn supports_session(session: &Session) -> bool {
         && !has_workload(world)
         && frame.clients.iter().all(|client| !client.busy)
         && frame.members.iter().all(is_plain)
-        && frame.links.iter().all(is_partition_cut)
+        && frame.faulty_links.iter().all(is_partition_cut)
         && frame.faults.is_empty()
-        && frame.vitals.disabled_rules.is_empty()
+        && frame.health.disabled_rules.is_empty()
 }
 
 fn is_unsettled_or_pending(world: &World) -> bool {

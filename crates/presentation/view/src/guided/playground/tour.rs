@@ -127,7 +127,7 @@ impl Tour {
             let side = index.map(|index| &replication.partition_sides[index]);
             // The write has either reached every running member of the minority, or can't be replicated there at all.
             side.is_some_and(|side| match write.state {
-                WriteState::NoMajority => write.persisted_count >= side.running_voters,
+                WriteState::NoQuorum => write.persisted_count >= side.running_voters,
                 WriteState::Sending => false,
                 _ => !side.has_quorum,
             })
@@ -176,7 +176,7 @@ impl Tour {
         let is_writing = writes.iter().any(|write| match write.state {
             WriteState::Sending | WriteState::Replicating => true,
             WriteState::Committed => write.response == Response::Waiting,
-            WriteState::NoMajority => step == STEP_MINORITY_PUT,
+            WriteState::NoQuorum => step == STEP_MINORITY_PUT,
             _ => false,
         });
         let write_with =

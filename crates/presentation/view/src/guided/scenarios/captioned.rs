@@ -12,7 +12,7 @@ use quorum_words::tr;
 /// A recorded scenario, with the playhead at the moment at which it opens.
 pub struct CaptionedRun {
     pub session: Session,
-    pub outline: CaptionedTimeline,
+    pub captioned_timeline: CaptionedTimeline,
     pub usage: ScriptUsage,
     /// Whether the playground has room for the run: it has at most nine members, and no Kubernetes demo.
     pub fits_playground: bool,
@@ -32,7 +32,7 @@ pub struct ScriptUsage {
     /// The other clients that send a request after the setup, which have no form.
     pub other_clients: Vec<ClientId>,
     /// The largest number of members after the setup.
-    pub most_members: usize,
+    pub max_members: usize,
     /// The key of all writes, if there is only one.
     pub only_key: Option<String>,
     pub heartbeat_steps: HeartbeatSteps,
@@ -65,8 +65,8 @@ impl CaptionedRun {
         Ok(CaptionedRun::new(session, outline))
     }
 
-    pub(super) fn new(mut session: Session, outline: CaptionedTimeline) -> CaptionedRun {
-        let start = outline.start();
+    pub(super) fn new(mut session: Session, captioned_timeline: CaptionedTimeline) -> CaptionedRun {
+        let start = captioned_timeline.start();
         session.seek_position(start);
         let operations = session.branch_operations();
         let uses = |client| operations.iter().any(|it| it.client == client);
@@ -81,31 +81,33 @@ impl CaptionedRun {
         let others = (CLIENT_IDS.len() as u8..ClientId::COUNT).map(ClientId);
         let mut end = session.clone();
         end.go_live();
-        let steps = outline.timeline.steps.iter().enumerate();
-        let steps = steps.map(|(index, step)| step.start..=outline.end_of(index));
-        let mut views: Vec<BlockView> = outline.views().collect();
-        if outline.view_of(0).is_none() && views.first().is_some_and(|it| *it != BlockView::Ring) {
+        let steps = captioned_timeline.timeline.steps.iter().enumerate();
+        let steps = steps.map(|(index, step)| step.start..=captioned_timeline.end_of(index));
+        let mut views: Vec<BlockView> = captioned_timeline.views().collect();
+        if captioned_timeline.view_of(0).is_none()
+            && views.first().is_some_and(|it| *it != BlockView::Ring)
+        {
             views.insert(0, BlockView::Ring);
         }
         let usage = ScriptUsage {
             views,
-            hides_controls: outline.hides_controls(),
+            hides_controls: captioned_timeline.hides_controls(),
             heartbeat_steps: HeartbeatSteps::new(&session, steps),
             other_clients: others
                 .filter(|id| later().any(|it| it.client == *id))
                 .collect(),
-            most_members: most_members(&session, &end),
+            max_members: max_members(&session, &end),
             start,
             setup_operations: session.operations().len() as u64,
             clients: &CLIENT_IDS[first..last + 1],
             only_key: only_key.and_then(|it| String::from_utf8(it.to_vec()).ok()),
         };
         CaptionedRun {
-            fits_playground: usage.most_members <= *CLUSTER_SIZES.end()
+            fits_playground: usage.max_members <= *CLUSTER_SIZES.end()
                 && !end.world().has_kubernetes(),
-            shows_logs: outline.describes_states,
+            shows_logs: captioned_timeline.describes_states,
             session,
-            outline,
+            captioned_timeline,
             usage,
         }
     }
@@ -122,13 +124,13 @@ pub fn opening_position(scenario: &Scenario) -> Position {
 }
 
 /// Returns the largest number of members on the stage from the playhead to `end`, a session at the end of the same run.
-fn most_members(session: &Session, end: &Session) -> usize {
-    let mut most = session.world().visible_members().count();
+fn max_members(session: &Session, end: &Session) -> usize {
+    let mut max_count = session.world().visible_members().count();
     // A removed member still counts here, so the run is replayed only if a member joins.
     if end.world().members().count() > session.world().members().count() {
         end.visit_range(session.position(), end.position(), &mut |world| {
-            most = most.max(world.visible_members().count());
+            max_count = max_count.max(world.visible_members().count());
         });
     }
-    most
+    max_count
 }

@@ -34,7 +34,7 @@ fn comments_give_the_title_the_setup_the_captions_and_the_conclusion() {
     let run = load(
         "# Fault\n# tolerance\nstart 3 members\nput a 1 # not a caption\n\n# One\n#fails.\ncrash follower:1\nput a 2\n## Two\nget a\n\n# The end.\n",
     );
-    let outline = &run.outline;
+    let outline = &run.captioned_timeline;
     assert_eq!(outline.title, "Fault tolerance");
     assert_eq!(outline.captions, ["One fails.", "Two", "The end."]);
     assert_eq!((outline.step_count(), outline.has_conclusion), (2, true));
@@ -49,8 +49,8 @@ fn comments_give_the_title_the_setup_the_captions_and_the_conclusion() {
 fn without_captions_everything_is_one_step() {
     for (ending, captions) in [("", &[""][..]), ("# Done", &["", "Done"])] {
         let run = load(&format!("start 3 members named a b c\nput x 1\n{ending}"));
-        assert_eq!(run.outline.captions, captions);
-        assert_eq!(run.outline.start().time.0, 0);
+        assert_eq!(run.captioned_timeline.captions, captions);
+        assert_eq!(run.captioned_timeline.start().time.0, 0);
         assert_eq!(run.usage.setup_operations, 0);
         assert_eq!(run.session.branch_operations().len(), 1);
     }
@@ -68,7 +68,7 @@ fn pasted_text_gives_the_same_scenario() {
     let plain = "# Title\nstart 3 members\nput a \"x y\"\n# Caption\nput a \"z\"";
     let pasted = "\u{a0} # Title\r\n  start\u{a0}3 members\r\n\tput a “x y”\r\n\u{a0}# Caption\r\n    put a “z”\r\n";
     let (plain, pasted) = (load(plain), load(pasted));
-    assert_eq!(plain.outline, pasted.outline);
+    assert_eq!(plain.captioned_timeline, pasted.captioned_timeline);
     assert_eq!(plain.session.recording(), pasted.session.recording());
     // This one parses even with its typographic quotes.
     load("start 3 members\nput a “z”\nexpect value a = z at all");
@@ -97,7 +97,10 @@ fn every_step_lasts_until_its_requests_have_finished() {
         "start 3 members\nwait until leader\nisolate follower:2\nput a 1 via leader\n# Write\nput a 2 via follower:1\nput b 3 via leader as B\n\n# Crash\nexpect value a = 2 at majority\ncrash leader",
     );
     assert!(matches!(&responses(&run.session)[..], [Response::Ok(_)]));
-    let (start, end) = (run.outline.start(), run.outline.end_of(0));
+    let (start, end) = (
+        run.captioned_timeline.start(),
+        run.captioned_timeline.end_of(0),
+    );
     run.session.seek_position(end);
     assert_eq!(
         responses(&run.session)
@@ -118,7 +121,7 @@ fn step_lasts_until_the_followers_have_applied_its_write() {
     let mut run = load(
         "start 3 members with latency 20ms client-latency 1ms\nput a 1\n# One\nput a 2 via leader\n# Two\nget a",
     );
-    run.session.seek_position(run.outline.end_of(0));
+    run.session.seek_position(run.captioned_timeline.end_of(0));
     assert!(is_ok(&responses(&run.session)[1]) && run.session.world().is_converged());
 }
 
@@ -133,7 +136,7 @@ fn request_stays_pending_across_a_caption_that_is_next_to_a_wait() {
         let mut run = load(&format!(
             "start 3 members\nput a 1\n# One\nput a 2 via leader\n{statements}"
         ));
-        run.session.seek_position(run.outline.end_of(0));
+        run.session.seek_position(run.captioned_timeline.end_of(0));
         assert_eq!(
             responses(&run.session)[1],
             Response::Waiting,
@@ -154,7 +157,8 @@ fn requests_of_one_step_are_concurrent() {
 #[test]
 fn last_step_lasts_until_its_requests_have_finished() {
     let mut run = load("start 3 members\nwait until leader\n# Write\nput a 1 via follower:1");
-    run.session.seek_position(run.outline.timeline.end);
+    run.session
+        .seek_position(run.captioned_timeline.timeline.end);
     assert!(matches!(&responses(&run.session)[..], [Response::Ok(_)]));
     assert!(run.session.world().is_converged());
 }
@@ -205,7 +209,7 @@ fn playground_is_used_for_every_script_with_up_to_nine_members() {
         ))
     };
     assert!(grown(8).fits_playground && !grown(9).fits_playground);
-    assert_eq!(grown(3).usage.most_members, 4);
+    assert_eq!(grown(3).usage.max_members, 4);
 }
 
 #[test]
@@ -306,7 +310,10 @@ fn every_built_in_scenario_has_captions_and_opens_at_its_usual_moment() {
     for scenario in SCENARIOS {
         let run = CaptionedRun::built_in(scenario.name).unwrap();
         assert!(
-            run.outline.captions.iter().all(|it| !it.is_empty()),
+            run.captioned_timeline
+                .captions
+                .iter()
+                .all(|it| !it.is_empty()),
             "{}",
             scenario.name
         );
@@ -321,14 +328,16 @@ fn every_built_in_scenario_has_captions_and_opens_at_its_usual_moment() {
 
 #[test]
 fn figure_shows_the_caption_of_the_state_at_a_boundary() {
-    let outline = CaptionedRun::built_in("figure-8").unwrap().outline;
+    let outline = CaptionedRun::built_in("figure-8")
+        .unwrap()
+        .captioned_timeline;
     let panel = outline
         .captions
         .iter()
         .position(|it| it.starts_with("(b)"))
         .unwrap();
     assert_eq!(outline.step_at(outline.end_of(panel - 1), panel - 1), panel);
-    let outline = load(&EXAMPLES[3].script()).outline;
+    let outline = load(&EXAMPLES[3].script()).captioned_timeline;
     assert_eq!(outline.step_at(outline.end_of(0), 0), 0);
     assert_eq!(outline.step_at(outline.end_of(0), 1), 1);
 }
@@ -447,7 +456,7 @@ fn translations_of_comments_survive_an_inserted_line() {
 #[test]
 fn chosen_elections_are_neither_narrated_nor_listed_as_actions() {
     let mut run = load("start 4 members with paper\n# One\nsplit-vote S1 S2\n# Two\nelect S1");
-    while run.session.position() < run.outline.timeline.end {
+    while run.session.position() < run.captioned_timeline.timeline.end {
         run.session.seek_step(run.session.steps() + 1);
         let frame = crate::scenes::frame_builder::frame(&run.session);
         let sentence = frame.names.plain_text(&frame.status_line);
@@ -455,7 +464,12 @@ fn chosen_elections_are_neither_narrated_nor_listed_as_actions() {
             frame.faults.is_empty() && !sentence.contains("script"),
             "{sentence}"
         );
-        assert!(frame.messages.iter().all(|it| it.held_since.is_none()));
+        assert!(
+            frame
+                .messages_in_flight
+                .iter()
+                .all(|it| it.held_since.is_none())
+        );
         assert!(run.session.past_actions().all(|it| it.action.is_setup()));
     }
 }
@@ -466,7 +480,7 @@ fn chosen_election_has_no_marks() {
     run.session.go_live();
     let track =
         crate::guided::playground::EventTrack::after_setup(&run.session, Some(run.usage.start));
-    assert_eq!(track.action_marks, [0.0; 0]);
+    assert_eq!(track.action_markers, [0.0; 0]);
 }
 
 #[test]
@@ -481,7 +495,7 @@ fn why_says_whether_the_script_or_chance_chose_the_leader() {
             &session,
             crate::explanations::inspector::why::Topic::Leader,
         );
-        let text = format!("{:?}", why.chain);
+        let text = format!("{:?}", why.reasons);
         assert!(text.contains("times out first"), "{text}");
         text.contains("the script has chosen")
     };
@@ -499,7 +513,7 @@ fn timer_ring_has_room_for_a_timeout_above_the_range() {
         .timer
         .unwrap();
     assert!(
-        (300_001..=timer.scale_us).contains(&timer.fires.since(timer.started)),
+        (300_001..=timer.max_timeout_us).contains(&timer.expires_at.since(timer.started)),
         "{timer:?}"
     );
 }

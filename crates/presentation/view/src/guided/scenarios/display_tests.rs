@@ -7,7 +7,11 @@ use quorum_script::{BlockView, Runner, Script};
 #[track_caller]
 fn load(lines: &str) -> CaptionedTimeline {
     let mut loader = ScriptLoader::new(&lines.replace('/', "\n")).unwrap();
-    loader.advance(&mut || false).unwrap().unwrap().outline
+    loader
+        .advance(&mut || false)
+        .unwrap()
+        .unwrap()
+        .captioned_timeline
 }
 
 /// Returns each caption with its view, as in `A:logs B:-`.

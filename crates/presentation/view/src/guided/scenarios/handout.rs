@@ -38,23 +38,27 @@ impl Handout {
     }
 
     fn new(run: CaptionedRun, review: &BlockReview) -> Handout {
-        let (outline, step_count) = (&run.outline, run.outline.step_count());
+        let (captioned_timeline, step_count) =
+            (&run.captioned_timeline, run.captioned_timeline.step_count());
         let default_view = if run.shows_logs {
             BlockView::Logs
         } else {
             BlockView::Ring
         };
         let (mut panels, mut conclusion) = (Vec::<HandoutPanel>::new(), String::new());
-        for (index, step) in outline.timeline.steps.iter().enumerate() {
-            let (caption, end) = (outline.captions[index].clone(), outline.end_of(index));
-            let view = outline.view_of(index).unwrap_or(default_view);
+        for (index, step) in captioned_timeline.timeline.steps.iter().enumerate() {
+            let (caption, end) = (
+                captioned_timeline.captions[index].clone(),
+                captioned_timeline.end_of(index),
+            );
+            let view = captioned_timeline.view_of(index).unwrap_or(default_view);
             let (is_step, before) = (index < step_count, panels.last());
             if !is_step && before.is_some_and(|it| it.view == view) {
                 conclusion = caption;
                 continue;
             }
             // A figure's caption describes the state before its step, and so has no outcome.
-            let position = if outline.describes_states {
+            let position = if captioned_timeline.describes_states {
                 step.start
             } else {
                 end
@@ -76,7 +80,7 @@ impl Handout {
             });
         }
         Handout {
-            title: run.outline.title,
+            title: run.captioned_timeline.title,
             panels,
             conclusion,
             usage: run.usage,
@@ -254,7 +258,11 @@ mod tests {
             built_in("figure-8"),
             CaptionedRun::built_in("figure-8").unwrap(),
         );
-        for (panel, step) in figure.panels.iter().zip(&run.outline.timeline.steps) {
+        for (panel, step) in figure
+            .panels
+            .iter()
+            .zip(&run.captioned_timeline.timeline.steps)
+        {
             assert_eq!(
                 (panel.position, panel.view, &*panel.outcome),
                 (step.start, BlockView::Logs, "")

@@ -20,7 +20,7 @@ pub struct CodeBlock {
     /// Whether the block is the first thing in its list item, quote or document.
     pub is_first: bool,
     /// The offset of the [`DETAILS_START`] just above the block, if an export has put it there.
-    pub details: Option<usize>,
+    pub details_offset: Option<usize>,
     /// The images between the previous block and this one.
     pub images_above: Vec<ImageReference>,
 }
@@ -58,7 +58,7 @@ pub fn find_code_blocks(markdown: &str) -> Vec<CodeBlock> {
                     is_closed: false,
                     is_first,
                     images_above: images.take_before(details.unwrap_or(range.start)),
-                    details: details.take(),
+                    details_offset: details.take(),
                 });
             }
             Event::Text(part) if let Some(block) = &mut open => {

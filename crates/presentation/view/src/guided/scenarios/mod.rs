@@ -34,7 +34,7 @@ pub use paper::{FIGURE_8_PANELS, figure_caption, find_panel, follows_script, is_
 pub use problem::ScriptProblem;
 pub use review::{BlockReview, Reviewer, StepReview};
 
-use crate::text::wording::Wording;
+use crate::text::wording::ToLocalizedString;
 use quorum_script::{Comment, Outline as ScriptOutline, SCENARIOS, Scenario, Theme};
 use quorum_timeline::{BranchId, Position, Saved, Session};
 use quorum_words::{Key, key, slug, tr_source};
@@ -147,9 +147,9 @@ pub fn translated(scenario: &Scenario, comment: &Comment) -> &'static str {
 
 /// Returns the key of a comment's translations. It has the comment's first words, so it survives changes to other lines.
 pub fn comment_key(scenario: &Scenario, comment: &Comment) -> String {
-    const WORDS: usize = 6;
+    const MAX_KEY_WORDS: usize = 6;
     let slug = slug(comment.text(scenario.script));
-    let words: Vec<&str> = slug.split('-').take(WORDS).collect();
+    let words: Vec<&str> = slug.split('-').take(MAX_KEY_WORDS).collect();
     format!("script.{}.{}", scenario.name, words.join("-"))
 }
 
@@ -203,7 +203,7 @@ impl ScriptTimeline {
 pub struct ScriptProgress {
     /// The number of completed script statements. If the user has branched off the scenario's recorded run, only the
     /// statements before the branch point count.
-    pub done: usize,
+    pub completed_statements: usize,
     /// Whether the user has intervened, so that the run is on a branch other than the scenario's.
     pub has_branched: bool,
     /// Whether there is a previous statement boundary to seek to, and whether there is a next one.
@@ -221,7 +221,7 @@ pub fn script_progress(
     let back = timeline.previous_boundary(position).is_some();
     let forward = timeline.next_boundary(position).is_some();
     ScriptProgress {
-        done: timeline.completed_steps(position),
+        completed_statements: timeline.completed_steps(position),
         has_branched: session.current_branch() != branch,
         can_seek: (back, forward),
     }
@@ -327,7 +327,10 @@ mod tests {
     fn statement_completes_when_playhead_reaches_its_end() {
         let (mut session, timeline) = open_by_name("leader-crash");
         let branch = session.current_branch();
-        assert_eq!(script_progress(&timeline, &session, branch).done, 0);
+        assert_eq!(
+            script_progress(&timeline, &session, branch).completed_statements,
+            0
+        );
         let next = session
             .branch_trace()
             .iter()
@@ -343,10 +346,13 @@ mod tests {
         let crash = steps.rposition(|step| step.start.step < next.unwrap());
         let crash = crash.unwrap();
         session.seek_position(timeline.steps[crash].start);
-        let done = script_progress(&timeline, &session, branch).done;
+        let done = script_progress(&timeline, &session, branch).completed_statements;
         assert_eq!(done, crash, "the crash is the next statement");
         session.step();
-        assert_eq!(script_progress(&timeline, &session, branch).done, crash + 1);
+        assert_eq!(
+            script_progress(&timeline, &session, branch).completed_statements,
+            crash + 1
+        );
         assert!(script_progress(&timeline, &session, branch).can_seek.0);
     }
 
@@ -361,7 +367,10 @@ mod tests {
         session.advance(5_000_000);
         let branched = script_progress(&timeline, &session, branch);
         assert!(branched.has_branched);
-        assert_eq!(branched.done, before.done, "progress stops at the fork");
+        assert_eq!(
+            branched.completed_statements, before.completed_statements,
+            "progress stops at the fork"
+        );
         session.switch_branch(branch).unwrap();
         assert!(!script_progress(&timeline, &session, branch).has_branched);
     }

@@ -10,7 +10,7 @@ const NOTE_HEIGHT: f64 = 13.0;
 /// The narrowest column whose cells show a value in a row of any height.
 const VALUE_COLUMN_WIDTH: f64 = 58.0;
 /// The number of columns that take precedence over notes beside them. Figure 7 has as many.
-const USUAL_COLUMNS: f64 = 12.0;
+const PREFERRED_COLUMNS: f64 = 12.0;
 
 pub(super) struct Content {
     pub rows: usize,
@@ -47,7 +47,7 @@ pub struct Layout {
     pub cell_width: f64,
     pub cell_height: f64,
     /// The height below the cells that nextIndex and matchIndex take.
-    pub marks_height: f64,
+    pub progress_markers_height: f64,
     pub term_font_size: f64,
     pub shows_values: bool,
     /// Whether a value is below its term, and not beside it.
@@ -63,16 +63,16 @@ impl Layout {
             .floor()
             .clamp(24.0, 112.0);
         // A short log leaves room to grow, so that the first writes move nothing.
-        let wanted = content.last_index.max(4) as f64;
-        let usual = wanted.min(USUAL_COLUMNS);
-        let shows_roles =
-            row_height >= 32.0 && width >= (176.0 + NOTE_WIDTH + 34.0 * usual).max(640.0);
+        let needed_columns = content.last_index.max(4) as f64;
+        let preferred_columns = needed_columns.min(PREFERRED_COLUMNS);
+        let shows_roles = row_height >= 32.0
+            && width >= (176.0 + NOTE_WIDTH + 34.0 * preferred_columns).max(640.0);
         let cells_left = match (shows_roles, content.has_short_names) {
             (true, _) => 176.0,
             (false, true) => 82.0,
             (false, false) => 104.0,
         };
-        let beside_notes = (width - cells_left - NOTE_WIDTH) / usual;
+        let beside_notes = (width - cells_left - NOTE_WIDTH) / preferred_columns;
         let note_place = match (beside_notes, row_height >= 43.0) {
             _ if content.is_beside_ring => NotePlace::Hidden,
             (30.0.., _) | (26.0.., false) => NotePlace::Beside,
@@ -82,7 +82,7 @@ impl Layout {
         let is_beside = note_place == NotePlace::Beside;
         let cells_width = width - cells_left - if is_beside { NOTE_WIDTH } else { 8.0 };
         let digits = |number: u64| f64::from(number.max(1).ilog10() + 1);
-        let narrowest = (cells_width / USUAL_COLUMNS)
+        let narrowest = (cells_width / PREFERRED_COLUMNS)
             .floor()
             .clamp(18.0, 30.0)
             .max(if content.keeps_values {
@@ -93,7 +93,7 @@ impl Layout {
             .max(7.5 * digits(content.last_index) + 3.0)
             .max(8.0 * digits(content.last_term) + 7.0);
         let max_columns = (cells_width / narrowest).floor().max(3.0);
-        let count = wanted.min(max_columns);
+        let count = needed_columns.min(max_columns);
         let column_width = (cells_width / count).floor().min(124.0).max(narrowest);
         let cell_width = column_width - if column_width < 34.0 { 2.0 } else { 4.0 };
 
@@ -103,8 +103,8 @@ impl Layout {
             } else {
                 0.0
             };
-        let marks_height = (above_note * 0.21).round().clamp(6.0, 15.0);
-        let cell_height = ((above_note - marks_height) * 0.88)
+        let progress_markers_height = (above_note * 0.21).round().clamp(6.0, 15.0);
+        let cell_height = ((above_note - progress_markers_height) * 0.88)
             .round()
             .min(68.0)
             .min(1.3 * cell_width);
@@ -119,10 +119,10 @@ impl Layout {
             cells_left,
             column_width,
             max_columns: max_columns as u32,
-            cell_top: ((above_note - marks_height - cell_height) * 0.8).round(),
+            cell_top: ((above_note - progress_markers_height - cell_height) * 0.8).round(),
             cell_width,
             cell_height,
-            marks_height,
+            progress_markers_height,
             term_font_size: (0.8 * term_height)
                 .min(0.72 * cell_width)
                 .min(1.5 * term_width)

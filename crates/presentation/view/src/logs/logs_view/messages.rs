@@ -5,7 +5,7 @@ use super::Row;
 use crate::facts::auto_speed::has_workload;
 use crate::facts::flights::{default_label, labelled_flight};
 use crate::logs::log_columns::Column;
-use crate::model::frame::FlightView;
+use crate::model::frame::InFlightMessageView;
 use crate::model::member_names::Names;
 use crate::model::members::node_of;
 use crate::model::packets::is_heartbeat_or_redundant;
@@ -20,7 +20,7 @@ const MAX_LOOK_AHEAD_STEPS: u64 = 400;
 /// A Raft message between two rows.
 #[derive(Clone, PartialEq, Debug)]
 pub struct RowMessage {
-    pub flight: FlightView,
+    pub flight: InFlightMessageView,
     /// The tops of the sender's and the receiver's row.
     pub from_top: f64,
     pub to_top: f64,

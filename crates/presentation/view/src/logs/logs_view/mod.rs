@@ -72,9 +72,9 @@ pub struct Row {
     /// The matchIndex and nextIndex that the member's leader keeps for it.
     pub progress: Option<(Index, Index)>,
     /// The nextIndex before the leader went back.
-    pub previous_next: Option<Index>,
+    pub previous_next_index: Option<Index>,
     /// The entries that a consistency check or a vote compares, each with whether it succeeded.
-    pub compared: Vec<(Index, bool)>,
+    pub compared_entries: Vec<(Index, bool)>,
     pub note: Option<NoteText>,
     /// Whether the member's side of a partition has a quorum. `None` also for a majority that has no leader yet.
     pub side_has_quorum: Option<bool>,
@@ -97,7 +97,7 @@ impl LogsView {
         });
         let mut rows = annotated_rows(&members, &notes, replication, &names, viewport.hides_notes);
         for row in rows.iter_mut().filter(|_| viewport.is_beside_ring) {
-            (row.progress, row.previous_next) = (None, None);
+            (row.progress, row.previous_next_index) = (None, None);
         }
         let last = members.iter().map(|it| last_index(it).0).max().unwrap_or(0);
         let deleted = replication.overwritten.iter().map(|it| it.index.0);
@@ -173,7 +173,7 @@ fn annotated_rows(
     let (mut rows, mut comparisons, mut side_above) = (Vec::new(), Vec::new(), None);
     for member in members {
         let id = member.id();
-        let note = notes.of(member).filter(|_| !hides_notes);
+        let note = notes.member_note(member).filter(|_| !hides_notes);
         comparisons.extend(
             note.as_ref()
                 .and_then(|it| it.compared_entries(id))
@@ -191,11 +191,14 @@ fn annotated_rows(
                 .leader_of(id)
                 .and_then(|it| it.progress(id))
                 .map(|it| (it.match_index, it.next_index)),
-            previous_next: match note {
-                Some(Note::InFlight { previous_next, .. }) => previous_next,
+            previous_next_index: match note {
+                Some(Note::InFlight {
+                    previous_next_index,
+                    ..
+                }) => previous_next_index,
                 _ => None,
             },
-            compared: Vec::new(),
+            compared_entries: Vec::new(),
             note: note.map(|it| NoteText::new(&it, names)),
             side_has_quorum: side
                 .filter(|it| !hides_notes && !it.awaits_leader())
@@ -211,9 +214,9 @@ fn annotated_rows(
             .filter(|it| it.0 == row.member && it.1 > Index(0))
         {
             // The sender's entry takes part in several comparisons, of which a failure matters most.
-            match row.compared.iter_mut().find(|it| it.0 == *index) {
+            match row.compared_entries.iter_mut().find(|it| it.0 == *index) {
                 Some(known) => known.1 &= is_ok,
-                None => row.compared.push((*index, *is_ok)),
+                None => row.compared_entries.push((*index, *is_ok)),
             }
         }
     }
@@ -240,7 +243,10 @@ fn side_label(
 
 /// Returns the indexes at which a comparison failed, a log leaves the leader's, or a log ends, in that order.
 fn notable_indexes(members: &[&Member], rows: &[Row], notes: &Notes) -> Vec<u64> {
-    let failed = rows.iter().flat_map(|it| &it.compared).filter(|it| !it.1);
+    let failed = rows
+        .iter()
+        .flat_map(|it| &it.compared_entries)
+        .filter(|it| !it.1);
     let mut indexes: Vec<u64> = failed.map(|it| it.0.0).collect();
     let is_leader = |member: &Member| {
         notes

@@ -1,7 +1,9 @@
 //! Puts a row's note into words.
 
 use super::notes::Note;
-use crate::explanations::inspector::receiver_checks::{compare_entry, compare_last_entries};
+use crate::explanations::inspector::receiver_checks::{
+    format_entry_comparison, format_last_entry_comparison,
+};
 use crate::model::member_names::Names;
 use crate::text::wording::describe::entry_range_text;
 use crate::text::wording::names::format_index_range;
@@ -18,18 +20,20 @@ pub struct NoteText {
     /// Whether the note reports a success or a failure, if either.
     pub is_ok: Option<bool>,
     /// The message that the note is about.
-    pub flight: Option<FlightId>,
+    pub message_id: Option<FlightId>,
 }
 
 impl NoteText {
     pub(crate) fn new(note: &Note, names: &Names) -> NoteText {
-        let (is_ok, flight) = match *note {
+        let (is_ok, message_id) = match *note {
             Note::Votes {
-                flight, verdict, ..
-            } => (Some(verdict == VoteVerdict::Granted), Some(flight)),
-            Note::Rejects { flight, .. } => (Some(false), Some(flight)),
-            Note::Accepts { flight, .. } => (Some(true), Some(flight)),
-            Note::InFlight { flight, .. } => (None, Some(flight)),
+                message_id,
+                verdict,
+                ..
+            } => (Some(verdict == VoteVerdict::Granted), Some(message_id)),
+            Note::Rejects { message_id, .. } => (Some(false), Some(message_id)),
+            Note::Accepts { message_id, .. } => (Some(true), Some(message_id)),
+            Note::InFlight { message_id, .. } => (None, Some(message_id)),
             Note::Committed { is_new: true, .. }
             | Note::Snapshot {
                 is_installed: true, ..
@@ -41,7 +45,7 @@ impl NoteText {
             title: symbol.to_owned() + &title(note, names),
             detail: detail(note, names).unwrap_or_default(),
             is_ok,
-            flight,
+            message_id,
         }
     }
 }
@@ -52,16 +56,18 @@ fn title(note: &Note, names: &Names) -> String {
         Note::ShutDown => tr!("state.shut-down").to_owned(),
         Note::Crashed => tr!("state.crashed").to_owned(),
         Note::Paused => tr!("state.paused").to_owned(),
-        Note::CutOff(leader) => tr!("logs.cut-off", member = names.member(leader)),
-        Note::Campaigns { pre: true, .. } => tr!("logs.requests-pre-votes").to_owned(),
+        Note::Partitioned(leader) => tr!("logs.cut-off", member = names.member(leader)),
+        Note::Campaigns {
+            is_pre_vote: true, ..
+        } => tr!("logs.requests-pre-votes").to_owned(),
         Note::Campaigns { .. } => tr!("logs.requests-votes").to_owned(),
         Note::Votes {
             candidate,
-            pre,
+            is_pre_vote,
             verdict,
             ..
         } => {
-            let text = match (verdict, pre) {
+            let text = match (verdict, is_pre_vote) {
                 (VoteVerdict::Granted, false) => key!("logs.votes"),
                 (VoteVerdict::Granted, true) => key!("logs.pre-votes"),
                 (_, false) => key!("logs.denies"),
@@ -70,7 +76,7 @@ fn title(note: &Note, names: &Names) -> String {
             tr_with(text, &[("member", &names.member(candidate))])
         }
         Note::HasVoted(candidate) => tr!("logs.voted", member = names.member(candidate)),
-        Note::Counts {
+        Note::AwaitsCommit {
             index,
             acks,
             voters,
@@ -130,7 +136,7 @@ fn detail(note: &Note, names: &Names) -> Option<String> {
             candidate_last,
             own_last,
             ..
-        } => compare_last_entries(candidate_last, own_last),
+        } => format_last_entry_comparison(candidate_last, own_last),
         Note::Votes {
             verdict: VoteVerdict::Refused(reason),
             ..
@@ -142,29 +148,32 @@ fn detail(note: &Note, names: &Names) -> Option<String> {
             }
             _ => return None,
         },
-        Note::Counts { own_term, .. } => tr!("logs.earlier-term", term = own_term?),
+        Note::AwaitsCommit { own_term, .. } => tr!("logs.earlier-term", term = own_term?),
         Note::Rejects {
             index,
             found,
             expected,
             ..
-        } => compare_entry(index, found, expected),
+        } => format_entry_comparison(index, found, expected),
         Note::Accepts {
             previous: (index, term),
             ..
-        } => compare_entry(index, Some(term), term),
+        } => format_entry_comparison(index, Some(term), term),
         Note::InFlight {
             previous,
-            previous_next: Some(next),
+            previous_next_index: Some(next),
             ..
         } => tr!("logs.retry", from = next, to = previous.0.next()),
         Note::InFlight {
             previous: (index, term),
             ..
         } if index > Index(0) => tr!("logs.expects", index = index, term = term),
-        Note::Matches { index, extra } => tr!(
+        Note::Matches {
+            index,
+            extra_last_index,
+        } => tr!(
             "logs.extra",
-            indexes = format_index_range(index.next(), extra?)
+            indexes = format_index_range(index.next(), extra_last_index?)
         ),
         _ => return None,
     })

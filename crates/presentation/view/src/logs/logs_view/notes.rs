@@ -16,9 +16,9 @@ use quorum_sim::FlightId;
 use quorum_timeline::Session;
 
 /// The time for which a new commit index or an installed snapshot is reported, in microseconds.
-const NEWS_US: u64 = 14_000;
+const RECENT_US: u64 = 14_000;
 /// The longest time for which any delivery is reported.
-const RECEIPT_US: u64 = 400_000;
+const MAX_RECEIPT_AGE_US: u64 = 400_000;
 
 /// A statement about one member.
 #[derive(Clone, PartialEq, Eq, Debug)]
@@ -27,18 +27,18 @@ pub(crate) enum Note {
     ShutDown,
     Paused,
     /// The member and the leader are not connected in both directions.
-    CutOff(NodeId),
+    Partitioned(NodeId),
     /// The candidate has counted `votes` of the `voters`. The total is unknown in a joint configuration.
     Campaigns {
-        pre: bool,
+        is_pre_vote: bool,
         votes: usize,
         voters: Option<usize>,
     },
     /// The member has decided on a candidate whose log ends at `candidate_last`.
     Votes {
-        flight: FlightId,
+        message_id: FlightId,
         candidate: NodeId,
-        pre: bool,
+        is_pre_vote: bool,
         verdict: VoteVerdict,
         candidate_last: (Index, Term),
         own_last: (Index, Term),
@@ -47,7 +47,7 @@ pub(crate) enum Note {
     HasVoted(NodeId),
     /// The leader has `acks` for its last entry, which is uncommitted. `own_term` is set if the entry is from an earlier
     /// term, so that no count commits it.
-    Counts {
+    AwaitsCommit {
         index: Index,
         acks: usize,
         voters: usize,
@@ -60,7 +60,7 @@ pub(crate) enum Note {
     },
     /// The consistency check has failed: the member has `found` at `index` instead of `expected`.
     Rejects {
-        flight: FlightId,
+        message_id: FlightId,
         leader: NodeId,
         index: Index,
         found: Option<Term>,
@@ -68,7 +68,7 @@ pub(crate) enum Note {
     },
     /// The consistency check has passed at `previous`, and the member has the leader's entries up to `last`.
     Accepts {
-        flight: FlightId,
+        message_id: FlightId,
         leader: NodeId,
         previous: (Index, Term),
         last: Index,
@@ -76,10 +76,10 @@ pub(crate) enum Note {
     },
     /// The entries after `previous` and up to `last`, of which there may be none, are on their way to the member.
     InFlight {
-        flight: FlightId,
+        message_id: FlightId,
         previous: (Index, Term),
         last: Index,
-        previous_next: Option<Index>,
+        previous_next_index: Option<Index>,
     },
     /// A snapshot up to `index` is on its way to the member, or has just been installed.
     Snapshot {
@@ -89,7 +89,7 @@ pub(crate) enum Note {
     /// The member's log matches the leader's up to `index`. `extra` is its last index, if the leader's log ends earlier.
     Matches {
         index: Index,
-        extra: Option<Index>,
+        extra_last_index: Option<Index>,
     },
 }
 
@@ -129,7 +129,7 @@ pub(crate) struct Notes<'a> {
     /// The recent deliveries, newest first.
     receipts: Vec<Receipt<'a>>,
     /// Whether a workload replicates entries faster than the user could read about them.
-    has_load: bool,
+    has_active_workload: bool,
 }
 
 impl<'a> Notes<'a> {
@@ -139,12 +139,19 @@ impl<'a> Notes<'a> {
             .filter(|it| it.role() == Role::Leader)
             .collect();
         leaders.shared_sort_by_key(|it| u64::MAX - it.term().0);
-        let has_load = has_workload(world);
+        let has_active_workload = has_workload(world);
         Notes {
             world,
             leaders,
-            receipts: recent_receipts(session, if has_load { NEWS_US } else { RECEIPT_US }),
-            has_load,
+            receipts: recent_receipts(
+                session,
+                if has_active_workload {
+                    RECENT_US
+                } else {
+                    MAX_RECEIPT_AGE_US
+                },
+            ),
+            has_active_workload,
         }
     }
 
@@ -160,7 +167,7 @@ impl<'a> Notes<'a> {
         near.or(leaders.next()).filter(|it| it.id() != id)
     }
 
-    pub fn of(&self, member: &Member) -> Option<Note> {
+    pub fn member_note(&self, member: &Member) -> Option<Note> {
         let Some(node) = node_of(self.world, member.id()) else {
             return Some(if member.is_shut_down() {
                 Note::ShutDown
@@ -172,15 +179,15 @@ impl<'a> Notes<'a> {
             _ if member.settings().paused => Some(Note::Paused),
             Role::Leader => Some(self.leader_note(node)),
             Role::Follower => self
-                .vote(node)
-                .or_else(|| self.replication(node))
+                .vote_note(node)
+                .or_else(|| self.replication_note(node))
                 .or_else(|| {
                     node.vote()
                         .filter(|it| node.leader().is_none() && self.is_candidate(*it, node.term()))
                         .map(Note::HasVoted)
                 }),
             role => Some(Note::Campaigns {
-                pre: role == Role::PreCandidate,
+                is_pre_vote: role == Role::PreCandidate,
                 votes: node
                     .ballots()
                     .iter()
@@ -196,23 +203,24 @@ impl<'a> Notes<'a> {
     }
 
     fn received_by(&self, id: NodeId) -> impl Iterator<Item = &Receipt<'a>> {
-        self.receipts.iter().filter(move |it| it.sent.to == id)
+        self.receipts.iter().filter(move |it| it.envelope.to == id)
     }
 
-    fn is_news(&self, receipt: &Receipt) -> bool {
-        self.world.now().since(receipt.at.time) <= NEWS_US
+    fn is_recent(&self, receipt: &Receipt) -> bool {
+        self.world.now().since(receipt.at.time) <= RECENT_US
     }
 
     fn has_just_committed(&self, node: &Node) -> bool {
-        !self.has_load
+        !self.has_active_workload
             && self
                 .received_by(node.id())
-                .any(|it| self.is_news(it) && it.commit() == Some(node.commit_index()))
+                .any(|it| self.is_recent(it) && it.commit() == Some(node.commit_index()))
     }
 
     fn leader_note(&self, node: &Node) -> Note {
         let (index, is_new) = (node.last_index(), self.has_just_committed(node));
-        match voter_count(node).filter(|_| index > node.commit_index() && !is_new && !self.has_load)
+        match voter_count(node)
+            .filter(|_| index > node.commit_index() && !is_new && !self.has_active_workload)
         {
             Some(voters) => {
                 let has_entry = |id: &&NodeId| {
@@ -221,7 +229,7 @@ impl<'a> Notes<'a> {
                 };
                 let must_wait = node.term_at(index) != Some(node.term())
                     && node.options().rules.is_on(Rule::CommitOwnTerm);
-                Note::Counts {
+                Note::AwaitsCommit {
                     index,
                     acks: node.conf().voters.iter().filter(has_entry).count(),
                     voters,
@@ -236,12 +244,12 @@ impl<'a> Notes<'a> {
     }
 
     /// Reports a member's latest decision in an election, until it hears from a leader or the candidate moves on.
-    fn vote(&self, node: &Node) -> Option<Note> {
+    fn vote_note(&self, node: &Node) -> Option<Note> {
         let receipt = self
             .received_by(node.id())
-            .find(|it| it.verdict().is_some() || is_from_leader(it.sent))?;
-        let candidate = node_of(self.world, receipt.sent.from)?;
-        let (pre, candidate_last) = match receipt.sent.message {
+            .find(|it| it.verdict().is_some() || is_from_leader(it.envelope))?;
+        let candidate = node_of(self.world, receipt.envelope.from)?;
+        let (is_pre_vote, candidate_last) = match receipt.envelope.message {
             Message::VoteRequest {
                 last_index,
                 last_term,
@@ -261,13 +269,13 @@ impl<'a> Notes<'a> {
         };
         let is_current = (candidate.role() != Role::Follower || has_just_lost())
             && candidate.term_at(candidate_last.0) == Some(candidate_last.1)
-            && (candidate.role() == Role::PreCandidate) == pre
-            && receipt.sent.term == Some(Term(candidate.term().0 + u64::from(pre)))
+            && (candidate.role() == Role::PreCandidate) == is_pre_vote
+            && receipt.envelope.term == Some(Term(candidate.term().0 + u64::from(is_pre_vote)))
             && self.world.connected(candidate.id(), node.id());
         let own_last = (node.last_index(), node.term_at(node.last_index())?);
         let verdict = receipt.verdict().filter(|verdict| match *verdict {
             // A crash since then may have taken back the vote, or shortened the log.
-            VoteVerdict::Granted => pre || node.vote() == Some(candidate.id()),
+            VoteVerdict::Granted => is_pre_vote || node.vote() == Some(candidate.id()),
             VoteVerdict::Refused(VoteRefusal::LogBehind {
                 last_index,
                 last_term,
@@ -279,69 +287,70 @@ impl<'a> Notes<'a> {
             VoteVerdict::Refused(_) => true,
         })?;
         is_current.then_some(Note::Votes {
-            flight: receipt.flight,
+            message_id: receipt.flight,
             candidate: candidate.id(),
-            pre,
+            is_pre_vote,
             verdict,
             candidate_last,
             own_last,
         })
     }
 
-    fn replication(&self, node: &Node) -> Option<Note> {
+    fn replication_note(&self, node: &Node) -> Option<Note> {
         let (id, leader) = (node.id(), self.leader_of(node.id())?);
         if !(self.world.connected(id, leader.id()) && self.world.connected(leader.id(), id)) {
-            return Some(Note::CutOff(leader.id()));
+            return Some(Note::Partitioned(leader.id()));
         }
-        let news = self
-            .decision(node, leader)
-            .or_else(|| self.in_flight(node, leader));
+        let append_note = self
+            .append_result_note(node, leader)
+            .or_else(|| self.in_flight_note(node, leader));
         let commit = self.has_just_committed(node).then(|| Note::Committed {
             index: node.commit_index(),
             is_new: true,
         });
-        news.or(commit).or_else(|| {
+        append_note.or(commit).or_else(|| {
             let index = leader.progress(id)?.match_index;
             let is_longer = index == leader.last_index() && node.last_index() > index;
             let term = leader.term_at(index).filter(|_| index > Index(0))?;
             (node.term_at(index) == Some(term)).then(|| Note::Matches {
                 index,
-                extra: is_longer.then(|| node.last_index()),
+                extra_last_index: is_longer.then(|| node.last_index()),
             })
         })
     }
 
     /// Reports a follower's latest decision on AppendEntries or a snapshot, until the leader has learned of it.
-    fn decision(&self, node: &Node, leader: &Node) -> Option<Note> {
+    fn append_result_note(&self, node: &Node, leader: &Node) -> Option<Note> {
         let progress = leader.progress(node.id())?;
         let mut receipts = self.received_by(node.id()).filter(|it| {
-            is_sent_by(it.sent, leader) && !matches!(it.sent.message, Message::Heartbeat { .. })
+            is_sent_by(it.envelope, leader)
+                && !matches!(it.envelope.message, Message::Heartbeat { .. })
         });
         let latest = receipts.next()?;
         // An empty request that follows must not hide a truncation.
         let receipt = receipts
-            .find(|it| self.is_news(it) && it.truncation().is_some())
+            .find(|it| self.is_recent(it) && it.truncation().is_some())
             .unwrap_or(latest);
         let Message::AppendRequest {
             prev_index: index,
             prev_term: expected,
             ref entries,
             ..
-        } = receipt.sent.message
+        } = receipt.envelope.message
         else {
-            let is_installed = self.is_news(receipt) && receipt.events.iter().any(|it| matches!(it, Event::SnapshotRestored { index, .. } if *index == node.snapshot_index()));
+            let is_installed = self.is_recent(receipt) && receipt.events.iter().any(|it| matches!(it, Event::SnapshotRestored { index, .. } if *index == node.snapshot_index()));
             return is_installed.then(|| Note::Snapshot {
                 index: node.snapshot_index(),
                 is_installed,
             });
         };
-        let (flight, found) = (receipt.flight, node.term_at(index));
+        let (message_id, found) = (receipt.flight, node.term_at(index));
         if receipt.is_rejected() {
             let is_current = progress.next_index > index
                 && index > node.snapshot_index()
                 && found != Some(expected);
             return is_current.then_some(Note::Rejects {
-                flight,
+                message_id,
                 leader: leader.id(),
                 index,
                 found,
@@ -358,8 +367,8 @@ impl<'a> Notes<'a> {
             && progress.match_index < last.0
             && found == Some(expected)
             && node.term_at(last.0) == Some(last.1);
-        (is_current && (!self.has_load || deleted.is_some())).then_some(Note::Accepts {
-            flight,
+        (is_current && (!self.has_active_workload || deleted.is_some())).then_some(Note::Accepts {
+            message_id,
             leader: leader.id(),
             previous: (index, expected),
             last: last.0,
@@ -368,17 +377,17 @@ impl<'a> Notes<'a> {
     }
 
     /// Reports the oldest message with entries, a probe or a snapshot that is on its way to a follower.
-    fn in_flight(&self, node: &Node, leader: &Node) -> Option<Note> {
+    fn in_flight_note(&self, node: &Node, leader: &Node) -> Option<Note> {
         let response = self.received_by(leader.id()).find(|it| {
-            it.sent.from == node.id()
+            it.envelope.from == node.id()
                 && matches!(
-                    it.sent.message,
+                    it.envelope.message,
                     Message::AppendRejected { .. } | Message::AppendAccepted { .. }
                 )
         });
         self.world
             .messages_in_flight()
-            .find_map(|(flight, message)| {
+            .find_map(|(message_id, message)| {
                 let Packet::Raft(sent) = &*message.payload else {
                     return None;
                 };
@@ -400,30 +409,31 @@ impl<'a> Notes<'a> {
                         ..
                     } if !entries.is_empty() || is_probe(self.world, sent) => {
                         let next = leader.progress(node.id())?.next_index;
-                        let previous_next =
-                            response
-                                .iter()
-                                .flat_map(|it| &it.events)
-                                .find_map(|it| match **it {
-                                    Event::Mismatched {
-                                        prev_index: rejected,
-                                        next_index,
-                                        ..
-                                    } if next_index == prev_index.next()
-                                        && next_index == next
-                                        && next <= rejected =>
-                                    {
-                                        Some(rejected.next())
-                                    }
-                                    _ => None,
-                                });
+                        let previous_next_index = response
+                            .iter()
+                            .flat_map(|it| &it.events)
+                            .find_map(|it| match **it {
+                                Event::Mismatched {
+                                    prev_index: rejected,
+                                    next_index,
+                                    ..
+                                } if next_index == prev_index.next()
+                                    && next_index == next
+                                    && next <= rejected =>
+                                {
+                                    Some(rejected.next())
+                                }
+                                _ => None,
+                            });
                         let last = entries.last().map_or(*prev_index, |it| it.index);
-                        (!self.has_load || previous_next.is_some()).then_some(Note::InFlight {
-                            flight,
-                            previous: (*prev_index, *prev_term),
-                            last,
-                            previous_next,
-                        })
+                        (!self.has_active_workload || previous_next_index.is_some()).then_some(
+                            Note::InFlight {
+                                message_id,
+                                previous: (*prev_index, *prev_term),
+                                last,
+                                previous_next_index,
+                            },
+                        )
                     }
                     _ => None,
                 }

@@ -99,8 +99,8 @@ fn steps_of_figure_7_show_votes_rejection_retry_truncation_and_commit() {
         "the votes of term 7 are no news"
     );
     let view = step_until(session, 5, "✕ denies S1 its vote | last term 6 < 7");
-    assert_eq!(view.rows[4].compared, [(Index(12), false)]);
-    assert_eq!(view.rows[0].compared, [(Index(10), false)]);
+    assert_eq!(view.rows[4].compared_entries, [(Index(12), false)]);
+    assert_eq!(view.rows[0].compared_entries, [(Index(10), false)]);
     assert_eq!(
         note(&view.rows[1]),
         "✓ votes for S1 | same last term, index 10 > 9"
@@ -109,17 +109,17 @@ fn steps_of_figure_7_show_votes_rejection_retry_truncation_and_commit() {
     let view = step_until(session, 7, "✕ rejects | entry 10: term 3 ≠ 6");
     let row = &view.rows[6];
     assert_eq!(
-        (row.progress, &row.compared[..]),
+        (row.progress, &row.compared_entries[..]),
         (Some((Index(0), Index(11))), &[(Index(10), false)][..])
     );
-    let card = MessageCard::new(session, row.note.as_ref().unwrap().flight.unwrap()).unwrap();
+    let card = MessageCard::new(session, row.note.as_ref().unwrap().message_id.unwrap()).unwrap();
     assert_eq!(
         card.checks.unwrap().checks[1].detail,
         "entry 10: term 3 ≠ 6"
     );
     assert!(card.actions.is_empty());
     assert!(
-        card.sentence
+        card.description
             .starts_with("S1 checks that S7's log matches up to entry 10")
     );
 
@@ -128,7 +128,7 @@ fn steps_of_figure_7_show_votes_rejection_retry_truncation_and_commit() {
         7,
         "entries 4–10 in flight | retry: back from 11 to 4",
     );
-    assert_eq!(view.rows[6].previous_next, Some(Index(11)));
+    assert_eq!(view.rows[6].previous_next_index, Some(Index(11)));
     let message = view
         .messages
         .iter()
@@ -235,7 +235,7 @@ fn quiz_hides_notes_and_comparisons() {
     assert!(
         view.rows
             .iter()
-            .all(|it| it.note.is_none() && it.compared.is_empty())
+            .all(|it| it.note.is_none() && it.compared_entries.is_empty())
     );
 }
 

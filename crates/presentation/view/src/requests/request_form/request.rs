@@ -65,8 +65,8 @@ mod tests {
                 outcome,
             }),
             pending: 0,
-            last: None,
-            load: None,
+            last_completed: None,
+            requests_per_second: None,
             busy: false,
             paused: false,
         }
@@ -76,7 +76,7 @@ mod tests {
     fn each_member_gets_a_separate_client() {
         let none: [ClientView; 0] = [];
         assert_eq!(choose_client(&none, NodeId(4)), ClientId(0));
-        let clients = [client(0, 4, OutcomeView::Done(vec![]))];
+        let clients = [client(0, 4, OutcomeView::Succeeded(vec![]))];
         assert_eq!(choose_client(&clients, NodeId(4)), ClientId(0));
         assert_eq!(choose_client(&clients, NodeId(1)), ClientId(1));
     }
@@ -89,10 +89,10 @@ mod tests {
 
     #[test]
     fn busy_or_paused_client_is_not_chosen() {
-        let mut watching = client(0, 4, OutcomeView::Done(vec![]));
+        let mut watching = client(0, 4, OutcomeView::Succeeded(vec![]));
         watching.busy = true;
         assert_eq!(choose_client(&[watching], NodeId(4)), ClientId(1));
-        let mut stopped = client(0, 4, OutcomeView::Done(vec![]));
+        let mut stopped = client(0, 4, OutcomeView::Succeeded(vec![]));
         stopped.paused = true;
         assert_eq!(choose_client(&[stopped], NodeId(4)), ClientId(1));
     }

@@ -3,7 +3,7 @@
 use super::write_states::WriteStates;
 use crate::facts::client::operation_view;
 use crate::facts::playground_setup::is_setup_write;
-use crate::facts::shown_key::is_clear_without_key;
+use crate::facts::shown_key::can_omit_key;
 use crate::model::frame::{ClientView, OutcomeView};
 use crate::model::operation_lookup::find_operation;
 use crate::requests::outcomes::MAX_LISTED_REQUESTS;
@@ -19,7 +19,7 @@ use quorum_timeline::{Operations, Session};
 use quorum_words::tr;
 
 /// The maximum width of a command or a result in an announcement, in monospace columns.
-const MAX_SPOKEN_WIDTH: usize = 80;
+const MAX_ANNOUNCEMENT_WIDTH: usize = 80;
 
 /// A client's request and its progress, as text.
 #[derive(Clone, PartialEq, Debug)]
@@ -61,7 +61,11 @@ impl RequestRow {
         client: &ClientView,
         skips_setup: bool,
     ) -> Option<RequestRow> {
-        let id = client.operation.as_ref().or(client.last.as_ref())?.id;
+        let id = client
+            .operation
+            .as_ref()
+            .or(client.last_completed.as_ref())?
+            .id;
         let operation = find_operation(session.operations(), id)?;
         (!(skips_setup && is_setup_write(session, operation)))
             .then(|| RequestRow::new(session, operation, &WriteStates::default()))
@@ -118,7 +122,7 @@ impl RequestRow {
     /// Returns the request as a client's card names it, such as `ann`, `age = 10` or `Read name`.
     pub fn subject(&self) -> String {
         match (&self.assignment, self.read()) {
-            (Some((key, value)), _) if is_clear_without_key(key, value) => value.clone(),
+            (Some((key, value)), _) if can_omit_key(key, value) => value.clone(),
             (_, Some(read)) => tr!("playground.read-key", key = read.key),
             _ => self.command.clone(),
         }
@@ -145,9 +149,11 @@ impl RequestRow {
     pub fn output(&self) -> Option<String> {
         match self.outcome.as_ref()? {
             OutcomeView::Pending => None,
-            OutcomeView::Done(lines) if self.read().is_some() || lines[..] == ["OK"] => None,
-            OutcomeView::Done(lines) if lines.is_empty() => Some(tr!("write.no-key").to_owned()),
-            OutcomeView::Done(lines) => Some(match &lines[..] {
+            OutcomeView::Succeeded(lines) if self.read().is_some() || lines[..] == ["OK"] => None,
+            OutcomeView::Succeeded(lines) if lines.is_empty() => {
+                Some(tr!("write.no-key").to_owned())
+            }
+            OutcomeView::Succeeded(lines) => Some(match &lines[..] {
                 [count] if self.write().is_some_and(|it| it.is_delete) => {
                     tr!("write.deleted", n = count)
                 }
@@ -161,7 +167,7 @@ impl RequestRow {
     /// Returns the client, the request and the response, for a screen reader.
     pub fn announcement(&self) -> String {
         let [command, result] =
-            [&self.command, self.result()].map(|it| truncate(it, MAX_SPOKEN_WIDTH));
+            [&self.command, self.result()].map(|it| truncate(it, MAX_ANNOUNCEMENT_WIDTH));
         let text = format!("{}, {command}: {result}", client_name(self.client));
         match self.read() {
             Some(read) if read.is_stale() => format!("{text}, {}", tr!("value.stale")),

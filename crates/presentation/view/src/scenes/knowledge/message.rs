@@ -18,47 +18,47 @@ pub struct ReceivedMessage {
     pub label: String,
     /// The Raft term that the message carries, if any.
     pub term: Option<Term>,
-    pub lines: Vec<TermColorText>,
+    pub lines: Vec<TermColouredText>,
 }
 
 /// A sentence split around its mention of a Raft term, so that the mention can be shown in the term's colour.
 #[derive(Clone, PartialEq, Eq, Debug, Default)]
-pub struct TermColorText {
+pub struct TermColouredText {
     pub before: String,
     pub term: Option<(Term, String)>,
     pub after: String,
 }
 
-impl TermColorText {
+impl TermColouredText {
     /// Builds a sentence from the translation of `key`. The placeholder `{term}` becomes a label such as `term 3`, and
     /// the placeholder `{what}` becomes `arg`.
     pub(super) fn from_translation_key(
         key: Key,
         term: Term,
         arg: &dyn std::fmt::Display,
-    ) -> TermColorText {
+    ) -> TermColouredText {
         const TERM_PLACEHOLDER: char = '\0';
         let text = tr_with(key, &[("term", &TERM_PLACEHOLDER), ("what", arg)]);
         let parts = text.rsplit_once(TERM_PLACEHOLDER);
         match parts.filter(|_| tr(key).contains("{term}")) {
-            Some((before, after)) => TermColorText {
+            Some((before, after)) => TermColouredText {
                 before: before.to_owned(),
                 term: Some((term, tr!("know.term", n = term))),
                 after: after.to_owned(),
             },
-            None => TermColorText::uncolored(text),
+            None => TermColouredText::uncoloured(text),
         }
     }
 
-    pub(super) fn uncolored(before: String) -> TermColorText {
-        TermColorText {
+    pub(super) fn uncoloured(before: String) -> TermColouredText {
+        TermColouredText {
             before,
-            ..TermColorText::default()
+            ..TermColouredText::default()
         }
     }
 }
 
-impl std::fmt::Display for TermColorText {
+impl std::fmt::Display for TermColouredText {
     fn fmt(&self, f: &mut std::fmt::Formatter<'_>) -> std::fmt::Result {
         let term = self.term.as_ref().map_or("", |(_, label)| label);
         write!(f, "{}{term}{}", self.before, self.after)
@@ -76,7 +76,7 @@ pub(super) fn describe_delivery(
     let label = names.packet_label(packet);
     let lines = match &**packet {
         Packet::Raft(envelope) => describe_raft_message(envelope, names),
-        Packet::Request { call, .. } => vec![TermColorText::uncolored(format_call(call))],
+        Packet::Request { call, .. } => vec![TermColouredText::uncoloured(format_call(call))],
         _ => Vec::new(),
     };
     let kind = match (from, label.shape) {
@@ -93,7 +93,7 @@ pub(super) fn describe_delivery(
         },
         term: label.term,
         lines: if lines.is_empty() {
-            vec![TermColorText::uncolored(label.description)]
+            vec![TermColouredText::uncoloured(label.description)]
         } else {
             lines
         },
@@ -101,14 +101,14 @@ pub(super) fn describe_delivery(
 }
 
 /// Describes a vote, append or heartbeat message in the first person. Returns no sentences for other messages.
-fn describe_raft_message(envelope: &Envelope, names: &Names) -> Vec<TermColorText> {
+fn describe_raft_message(envelope: &Envelope, names: &Names) -> Vec<TermColouredText> {
     let term = envelope.term.unwrap_or_default();
-    let in_term = |key: Key| TermColorText::from_translation_key(key, term, &"");
+    let in_term = |key: Key| TermColouredText::from_translation_key(key, term, &"");
     let with_index =
-        |key: Key, index: &Index| TermColorText::from_translation_key(key, term, index);
+        |key: Key, index: &Index| TermColouredText::from_translation_key(key, term, index);
     let log = |last: &Index, last_term: &Term| match last {
         Index(0) => in_term(key!("know.says.empty")),
-        _ => TermColorText::from_translation_key(key!("know.says.last"), *last_term, last),
+        _ => TermColouredText::from_translation_key(key!("know.says.last"), *last_term, last),
     };
     let leads = in_term(key!("know.says.lead"));
     let my_term = in_term(key!("know.says.term"));
@@ -143,15 +143,19 @@ fn describe_raft_message(envelope: &Envelope, names: &Names) -> Vec<TermColorTex
                         _ => names.entry_label(entry),
                     };
                     let index = entry.index;
-                    TermColorText::uncolored(tr!("know.says.store", index = index, label = label))
+                    TermColouredText::uncoloured(tr!(
+                        "know.says.store",
+                        index = index,
+                        label = label
+                    ))
                 }
-                [first, .., last] => TermColorText::uncolored(tr!(
+                [first, .., last] => TermColouredText::uncoloured(tr!(
                     "know.says.store-many",
                     first = first.index,
                     last = last.index
                 )),
             };
-            let before = TermColorText::from_translation_key(
+            let before = TermColouredText::from_translation_key(
                 key!("know.says.before"),
                 *prev_term,
                 prev_index,

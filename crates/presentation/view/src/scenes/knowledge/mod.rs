@@ -11,7 +11,7 @@ mod own_state;
 mod tests;
 
 pub use inbox_history::InboxHistory;
-pub use message::{ReceivedMessage, TermColorText};
+pub use message::{ReceivedMessage, TermColouredText};
 pub use navigation::{seek_member_event, vote_timeline_position};
 
 use crate::logs::log::build_cell;
@@ -67,7 +67,7 @@ pub struct Peer {
     /// Whether the peer was the leader according to its latest messages.
     pub was_leader: bool,
     /// The age of the peer's last message as text, e.g. `heard 45 ms ago`.
-    pub heard: String,
+    pub last_contact_text: String,
     /// The leader's match index for this peer. `None` if it is 0, or if the cluster is viewed from a non-leader.
     pub match_index: Option<Index>,
 }
@@ -76,7 +76,7 @@ pub struct Peer {
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct OwnStateRow {
     pub name: &'static str,
-    pub line: TermColorText,
+    pub line: TermColouredText,
     /// Whether the member has voted in its current term. `None` in all rows but the one about the vote.
     pub has_voted: Option<bool>,
 }
@@ -114,7 +114,7 @@ pub fn knowledge(
     let last = history.last_delivery.as_ref();
     let last = last.filter(|last| age_us(last) <= LOOKBACK_US);
     let recent = last.filter(|last| age_us(last) <= max_age_us);
-    let silence = || match (node, last) {
+    let no_message_text = || match (node, last) {
         (None, _) => tr!("know.down").to_owned(),
         (_, Some(last)) => tr!("know.silence", time = format_duration(age_us(last))),
         _ if history.covers_uptime(now) => tr!("know.no-message").to_owned(),
@@ -127,7 +127,7 @@ pub fn knowledge(
     let decision = history.last_reaction_event.as_ref();
     let decision = decision.filter(|decision| age_us(decision) <= max_age_us);
     let decision = decision.and_then(|decision| names.describe(decision, &|_| Term(0)));
-    let timer_us = timer.map(|timer| timer.fires.since(now));
+    let timer_us = timer.map(|timer| timer.expires_at.since(now));
     Some(Knowledge {
         member: member.id(),
         role,
@@ -136,7 +136,7 @@ pub fn knowledge(
         peers: known_peers(session, member, &history, &names),
         message: recent
             .and_then(|last| message::describe_delivery(last, now, &names))
-            .ok_or_else(silence),
+            .ok_or_else(no_message_text),
         log: log.map(|index| (index, cell(index))).collect(),
         own_state: own_state::describe_own_state(member, timer_us, &names),
         last_decision: decision.map(|decision| names.plain_text(&decision.spans)),
@@ -160,14 +160,17 @@ fn known_peers(
     let mut ids: BTreeSet<NodeId> = configured.chain(senders).copied().collect_by_insert();
     ids.insert(member.id());
     let labels: Vec<String> = ids.iter().map(|id| names.member(*id)).collect();
-    let signs = names::ascii_monograms(&labels.iter().map(String::as_str).collect::<Vec<&str>>());
+    let monograms =
+        names::ascii_monograms(&labels.iter().map(String::as_str).collect::<Vec<&str>>());
     let peer = |((id, name), monogram): ((NodeId, String), String)| Peer {
         id,
         name,
         monogram,
         term: contact(&id).and_then(|contact| contact.term),
         was_leader: contact(&id).is_some_and(|contact| contact.was_leader),
-        heard: match contact(&id).map(|contact| (now.since(contact.at), contact.was_leader)) {
+        last_contact_text: match contact(&id)
+            .map(|contact| (now.since(contact.at), contact.was_leader))
+        {
             Some((..500, true)) => tr!("know.leads-now").to_owned(),
             Some((..500, false)) => tr!("know.heard-now").to_owned(),
             Some((us, true)) => tr!("know.led-ago", time = format_duration(us)),
@@ -180,5 +183,9 @@ fn known_peers(
             .map(|progress| progress.match_index)
             .filter(|index| *index > Index(0)),
     };
-    ids.into_iter().zip(labels).zip(signs).map(peer).collect()
+    ids.into_iter()
+        .zip(labels)
+        .zip(monograms)
+        .map(peer)
+        .collect()
 }

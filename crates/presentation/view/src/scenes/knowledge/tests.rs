@@ -70,7 +70,7 @@ fn faults_of_peers_do_not_change_knowledge() {
                     _ => Action::Restart { member },
                 });
             }
-            assert_ne!(crate::frame(&other).links, []);
+            assert_ne!(crate::frame(&other).faulty_links, []);
             let expected = knowledge_of(&session, me);
             assert_eq!(knowledge_of(&other, me), expected, "step {step}");
             compared += 1;
@@ -113,7 +113,7 @@ fn isolated_leader_only_observes_silence() {
     assert_eq!(message_text(&isolated), "No messages for 2.0 s.");
     let other = isolated.peers.iter().find(|peer| peer.id != old).unwrap();
     assert_eq!((other.term, other.was_leader), (Some(term), false));
-    assert_eq!(other.heard, "last contact 2.0 s ago");
+    assert_eq!(other.last_contact_text, "last contact 2.0 s ago");
     assert_eq!(other.match_index, Some(Index(1)));
     session.advance(LOOKBACK_US);
     let later = knowledge_of(&session, old);
@@ -128,7 +128,11 @@ fn peers_keep_their_last_known_role() {
     session.advance(20_000);
     let known = knowledge_of(&session, me);
     let dead = known.peers.iter().find(|peer| peer.id == leader).unwrap();
-    assert!(dead.was_leader && dead.match_index.is_none() && dead.heard.starts_with("was leader "));
+    assert!(
+        dead.was_leader
+            && dead.match_index.is_none()
+            && dead.last_contact_text.starts_with("was leader ")
+    );
     let expected = format!(
         "infra{leader}: I am the leader of term {}. Entries up to index 1 are committed.",
         known.term
@@ -150,7 +154,7 @@ fn crash_clears_messages_but_keeps_persistent_state() {
     assert_eq!(message_text(&down), "You are down and receive no messages.");
     session.act(Action::Restart { member }).unwrap();
     let back = knowledge_of(&session, member);
-    let is_unknown = |peer: &Peer| !peer.was_leader && peer.heard == "no contact yet";
+    let is_unknown = |peer: &Peer| !peer.was_leader && peer.last_contact_text == "no contact yet";
     assert!(back.peers.iter().all(is_unknown));
     assert_eq!(message_text(&back), "No messages since you started.");
 }

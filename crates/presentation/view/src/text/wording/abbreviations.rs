@@ -6,7 +6,7 @@ use super::text_width::{display_width, last_segment, truncate, truncate_middle, 
 const MAX_WIDTH_WITH_KEY: usize = 8;
 
 /// The ways to shorten a text, best first.
-type Forms = Vec<String>;
+type ShortForms = Vec<String>;
 
 /// The short form of each text that needs one.
 #[derive(Clone, PartialEq, Eq, Debug, Default)]
@@ -26,9 +26,9 @@ impl Abbreviations {
     fn new(
         all: &mut dyn Iterator<Item = &str>,
         limit: usize,
-        forms_of: fn(&str, usize) -> Forms,
+        forms_of: fn(&str, usize) -> ShortForms,
     ) -> Abbreviations {
-        let mut texts: Vec<(&str, Forms)> = Vec::new();
+        let mut texts: Vec<(&str, ShortForms)> = Vec::new();
         for text in all {
             if texts.iter().all(|it| it.0 != text) {
                 texts.push((text, forms_of(text, limit)));
@@ -76,13 +76,13 @@ fn shared_prefix_len(a: &str, b: &str) -> usize {
         .sum()
 }
 
-fn value_forms(value: &str, limit: usize) -> Forms {
+fn value_forms(value: &str, limit: usize) -> ShortForms {
     [truncate_value, truncate_middle]
         .map(|shorten| shorten(value, limit))
         .into()
 }
 
-fn entry_forms(label: &str, limit: usize) -> Forms {
+fn entry_forms(label: &str, limit: usize) -> ShortForms {
     let Some((key, value)) = label.split_once('=') else {
         return match label
             .split_once(" /")

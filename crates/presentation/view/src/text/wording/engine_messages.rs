@@ -6,12 +6,12 @@ use quorum_raft::NodeId;
 use quorum_words::{slug, tr_source};
 
 /// A value that can be described in the current UI language, such as an engine error.
-pub trait Wording {
+pub trait ToLocalizedString {
     /// Returns the localized description. Use [`Names::localize`] instead if the text may mention members.
     fn localize(&self) -> String;
 }
 
-impl<T: Localize + ?Sized> Wording for T {
+impl<T: Localize + ?Sized> ToLocalizedString for T {
     fn localize(&self) -> String {
         self.phrase().render(&translated_template)
     }

@@ -1,6 +1,6 @@
 //! Short labels for network messages, log entries and etcdctl commands.
 
-use super::engine_messages::Wording;
+use super::engine_messages::ToLocalizedString;
 use super::names::format_index_range;
 use crate::model::frame::MessageShape;
 use crate::model::member_names::Names;
@@ -29,7 +29,7 @@ pub struct MessageLabel {
 
 impl Names {
     pub fn packet_label(&self, packet: &Packet) -> MessageLabel {
-        use MessageShape::{Granted, Refused, Request};
+        use MessageShape::{Failure, Request, Success};
         let plain = |shape, key| (shape, tr_owned(key), tr_owned(key));
         let (shape, label, description) = match packet {
             Packet::Raft(envelope) => return self.message_label(envelope),
@@ -47,7 +47,7 @@ impl Names {
             Packet::Streamed { answer, .. } => {
                 let keys = response_lines(answer).join(" ");
                 let description = tr!("full.watch", keys = keys);
-                (Granted, tr_owned(key!("label.events")), description)
+                (Success, tr_owned(key!("label.events")), description)
             }
             Packet::Upstream { note, .. } => match note {
                 StreamRequest::Cancel => plain(Request, key!("label.cancel")),
@@ -57,17 +57,17 @@ impl Names {
             Packet::Dial { .. } => plain(Request, key!("label.connect")),
             Packet::Accepted { .. } => plain(Request, key!("label.connected")),
             Packet::Removed => plain(Request, key!("label.removed")),
-            Packet::Closed { .. } => plain(Refused, key!("label.refused")),
+            Packet::Closed { .. } => plain(Failure, key!("label.refused")),
             Packet::Response { result, .. } => {
                 let (shape, label, answer) = match result {
                     Ok(response) => {
                         let answer = response_lines(response).join(" ");
                         let label = format!("✓ {}", clip_bytes(answer.as_bytes(), 8));
-                        (Granted, label, answer)
+                        (Success, label, answer)
                     }
                     Err(error) => {
                         let label = format!("✕ {}", tr!("label.error"));
-                        (Refused, label, error.to_string())
+                        (Failure, label, error.to_string())
                     }
                 };
                 (shape, label, tr!("full.answer", answer = answer))
@@ -100,20 +100,20 @@ impl Names {
 
 /// Returns the shape and the short label with which a Raft message is drawn.
 fn shape_and_label(message: &Message) -> (MessageShape, String) {
-    use MessageShape::{Granted, Refused, Request};
+    use MessageShape::{Failure, Request, Success};
     let at = |key: Key, index: Index| tr_with(key, &[("index", &index)]);
     let answer = |key: Key, verdict: &VoteVerdict| match verdict {
-        VoteVerdict::Granted => (Granted, format!("✓ {}", tr(key))),
-        VoteVerdict::Refused(_) => (Refused, format!("✕ {}", tr(key))),
+        VoteVerdict::Granted => (Success, format!("✓ {}", tr(key))),
+        VoteVerdict::Refused(_) => (Failure, format!("✕ {}", tr(key))),
     };
     let request = match message {
-        Message::AppendAccepted { match_index } => return (Granted, format!("✓ {match_index}")),
-        Message::AppendRejected { prev_index, .. } => return (Refused, format!("✕ {prev_index}")),
-        Message::HeartbeatResponse { .. } => return (Granted, "✓".to_owned()),
+        Message::AppendAccepted { match_index } => return (Success, format!("✓ {match_index}")),
+        Message::AppendRejected { prev_index, .. } => return (Failure, format!("✕ {prev_index}")),
+        Message::HeartbeatResponse { .. } => return (Success, "✓".to_owned()),
         Message::VoteResponse { verdict } => return answer(key!("label.vote"), verdict),
         Message::PreVoteResponse { verdict } => return answer(key!("label.pre-vote"), verdict),
         Message::ReadIndexResponse { index, .. } => {
-            return (Granted, format!("✓ {}", at(key!("label.read"), *index)));
+            return (Success, format!("✓ {}", at(key!("label.read"), *index)));
         }
         Message::AppendRequest {
             entries, commit, ..

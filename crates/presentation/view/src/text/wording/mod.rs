@@ -21,4 +21,4 @@ pub mod names;
 pub(crate) mod spans;
 pub mod text_width;
 
-pub use engine_messages::Wording;
+pub use engine_messages::ToLocalizedString;

@@ -64,7 +64,7 @@ pub fn role_and_term_text(role: RoleView, term: Term) -> String {
 pub fn outcome_class(outcome: &OutcomeView) -> &'static str {
     match outcome {
         OutcomeView::Pending => "pending",
-        OutcomeView::Done(_) => "done",
+        OutcomeView::Succeeded(_) => "done",
         OutcomeView::Failed(_) => "failed",
         OutcomeView::Indeterminate(_) => "unknown",
     }

@@ -10,11 +10,11 @@ pub(super) type Step = Option<(Position, Position)>;
 
 pub(super) fn fitted(session: &Session, size: (f64, f64), step: Step) -> Figure {
     let options = DiagramOptions {
-        view: fitted_window(session, size.0, step),
+        window: fitted_window(session, size.0, step),
         size,
         ..default_options(session)
     };
-    Figure::new(session, &options, FigureKind::Still)
+    Figure::new(session, &options, FigureKind::StaticImage)
 }
 
 pub(super) fn texts(figure: &Figure) -> Vec<&str> {

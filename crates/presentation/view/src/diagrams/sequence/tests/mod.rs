@@ -17,7 +17,7 @@ fn put(session: &mut Session, member: NodeId) {
 
 fn default_options(session: &Session) -> DiagramOptions {
     DiagramOptions {
-        view: TimeWindow::default().following_playhead(session.now()),
+        window: TimeWindow::default().following_playhead(session.now()),
         size: SIZE,
         member: None,
         message: None,
@@ -44,21 +44,21 @@ fn zooming_keeps_the_time_under_the_pointer() {
     };
     let moment = |view: TimeWindow| view.from as f64 + 0.25 * view.span_us as f64;
     for thousandths in [500, 800, 1_250, 4_000] {
-        let zoomed = view.scaled(thousandths, 0.25, 10_000_000);
+        let zoomed = view.zoomed(thousandths, 0.25, 10_000_000);
         assert!((moment(zoomed) - moment(view)).abs() < 2.0);
         assert_eq!(zoomed.span_us, 100 * thousandths);
     }
-    assert!(view.scaled(1, 0.5, 10_000_000).span_us >= 1_000);
-    assert!(view.scaled(1_000_000, 0.5, 10_000_000).span_us <= 10_000_000);
+    assert!(view.zoomed(1, 0.5, 10_000_000).span_us >= 1_000);
+    assert!(view.zoomed(1_000_000, 0.5, 10_000_000).span_us <= 10_000_000);
 }
 
 #[test]
 fn panning_keeps_part_of_the_run_visible() {
     let end = SimTime(1_000_000);
     let view = TimeWindow::default().following_playhead(end);
-    let far = view.moved(100.0, end);
+    let far = view.panned(100.0, end);
     assert!(far.start() < end);
-    let early = view.moved(-100.0, end);
+    let early = view.panned(-100.0, end);
     assert!(early.to() > SimTime(0));
 }
 
@@ -80,7 +80,7 @@ fn axis_labels_are_not_clipped_at_either_edge() {
     let (session, _) = three_members();
     for from in (0..40_000).step_by(500) {
         let mut options = default_options(&session);
-        options.view.from = from;
+        options.window.from = from;
         let diagram = sequence(&session, &options);
         assert!(!diagram.axis.is_empty());
         assert!(diagram.axis.iter().all(|(x, _)| x - 24.0 >= GUTTER_WIDTH));
@@ -106,7 +106,7 @@ fn message_line_spans_send_to_arrival() {
     session.advance(60_000);
     let options = default_options(&session);
     let diagram = sequence(&session, &options);
-    let plot = Plot::new(options.view, SIZE);
+    let plot = Plot::new(options.window, SIZE);
     let trace = session.trace();
     let mut seen = 0;
     for event in trace.iter() {
@@ -157,8 +157,8 @@ fn arrivals_after_playhead_are_hidden() {
     session.advance(500_000);
     session.seek(then);
     let mut options = default_options(&session);
-    options.view.span_us = 1_000_000;
-    let plot = Plot::new(options.view, SIZE);
+    options.window.span_us = 1_000_000;
+    let plot = Plot::new(options.window, SIZE);
     let diagram = sequence(&session, &options);
     let is_delivered = |line: &&HitTarget| line.description.contains("arrived");
     let mut delivered = diagram.hit_targets.iter().filter(is_delivered);
@@ -194,8 +194,8 @@ fn labels_do_not_overlap() {
     }
     for span_us in [20_000, 160_000, 2_000_000] {
         let mut options = default_options(&session);
-        options.view.span_us = span_us;
-        options.view = options.view.following_playhead(session.now());
+        options.window.span_us = span_us;
+        options.window = options.window.following_playhead(session.now());
         let diagram = sequence(&session, &options);
         let areas: Vec<_> = diagram
             .shapes
@@ -248,7 +248,7 @@ fn messages_with_selected_entry_are_highlighted() {
             .count()
     };
     assert_eq!(selected(ShapeStyle::Request), 2, "one append per follower");
-    assert!(selected(ShapeStyle::Reply) >= 2, "one ack per follower");
+    assert!(selected(ShapeStyle::Response) >= 2, "one ack per follower");
     assert!(diagram.count(ShapeStyle::Request) > 2, "not all selected");
 }
 

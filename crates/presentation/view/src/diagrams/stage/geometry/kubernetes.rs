@@ -51,13 +51,13 @@ impl KubernetesLayout {
         let pod = pod.min(slab / (MAX_FULL_SIZE_PODS * POD_SPACING_FACTOR));
         let font = { 10.5 + pod / 16.0 }.clamp(12.0, 15.0);
         let (api_server_height, thickness) = (font * 2.0 - 2.0, (pod / 9.0).max(4.0));
-        let ground = -api_server_height - font * 1.6 - pod * 0.16 - thickness;
+        let platform_top = -api_server_height - font * 1.6 - pod * 0.16 - thickness;
         let left = (width - pitch * workers as f64 + pitch - slab) / 2.0;
         let slab = |i: usize| Rect {
             left: left + pitch * i as f64,
             right: left + pitch * i as f64 + slab,
-            top: ground,
-            bottom: ground + thickness,
+            top: platform_top,
+            bottom: platform_top + thickness,
         };
         let card = { width * 0.2 }.clamp(font * 9.0, 176.0);
         let margin = { width * 0.08 - 26.0 }.clamp(4.0, 56.0);
@@ -70,7 +70,7 @@ impl KubernetesLayout {
         let first = card(margin);
         KubernetesLayout {
             // Leave space for a caption above the Pods.
-            height: controls + font * 1.9 + pod * (POD_SIZE.1 / POD_SIZE.0 + 0.06) - ground,
+            height: controls + font * 1.9 + pod * (POD_SIZE.1 / POD_SIZE.0 + 0.06) - platform_top,
             api_server_height,
             font_size: font,
             worker_platforms: (0..workers).map(slab).collect(),

@@ -21,7 +21,7 @@ pub struct Trajectory {
 
 impl Trajectory {
     /// Returns the message's position at `time`, or `None` if it isn't in flight then.
-    pub fn at(&self, time: u64) -> Option<Point> {
+    pub fn position_at(&self, time: u64) -> Option<Point> {
         let ((start, sent), (end, arrives)) = (self.from, self.to);
         let in_flight = (sent..=arrives).contains(&time);
         let (elapsed, duration) = (time.saturating_sub(sent), arrives.saturating_sub(sent));
@@ -47,7 +47,7 @@ impl StageLayout {
             |sample: u64| sent + arrives.saturating_sub(sent) * sample / COLLISION_SAMPLE_COUNT;
         let is_free = |sample: &u64| {
             let now = time(*sample);
-            let Some(at) = path.at(now) else {
+            let Some(at) = path.position_at(now) else {
                 return false;
             };
             let label = Rect::around(at, path.label_size.0, path.label_size.1);
@@ -58,7 +58,7 @@ impl StageLayout {
                 } else {
                     UNLABELLED_MESSAGE_SIZE
                 };
-                other.at(now).is_some_and(|at| {
+                other.position_at(now).is_some_and(|at| {
                     Rect::around(at, size.0 + 4.0, size.1 + 4.0).overlap(&label) > 0.0
                 })
             };
@@ -115,7 +115,7 @@ mod tests {
         let is_mid_flight = from > 100 && until < 900 && until - from > 300;
         assert!(is_mid_flight, "{from} {until}");
         for time in from..=until {
-            let label = Rect::around(path.at(time).unwrap(), CARD_SIZE.0, CARD_SIZE.1);
+            let label = Rect::around(path.position_at(time).unwrap(), CARD_SIZE.0, CARD_SIZE.1);
             for taken in member_areas(&layout) {
                 // The label moves by a few pixels between two samples.
                 assert!(taken.overlap(&label) < 120.0, "{time}");
@@ -137,7 +137,7 @@ mod tests {
                 shown.is_some_and(|(from, until)| from <= now && now <= until)
             });
             let areas = read.map(move |(path, _)| {
-                Rect::around(path.at(now).unwrap(), CARD_SIZE.0, CARD_SIZE.1)
+                Rect::around(path.position_at(now).unwrap(), CARD_SIZE.0, CARD_SIZE.1)
             });
             areas.collect::<Vec<_>>()
         };

@@ -75,12 +75,12 @@ impl StageLayout {
         let (mut angles, mut passed) = (Vec::new(), 0.0);
         for (step, length) in lengths.enumerate() {
             while angles.len() < count {
-                let wanted = total * angles.len() as f64 / count as f64;
-                if wanted >= passed + length {
+                let target_length = total * angles.len() as f64 / count as f64;
+                if target_length >= passed + length {
                     break;
                 }
                 let next = ring_angle(step + 1, STEPS) - ring_angle(step, STEPS);
-                angles.push(ring_angle(step, STEPS) + next * (wanted - passed) / length);
+                angles.push(ring_angle(step, STEPS) + next * (target_length - passed) / length);
             }
             passed += length;
         }

@@ -40,24 +40,24 @@ impl StageMarker {
 impl StageLayout {
     /// Returns the side on which to draw each marker's label, or `None` if neither is free. A label must lie within the
     /// stage and cover no `taken` area, marker or earlier label.
-    pub fn marker_sides_avoiding(
+    pub fn marker_label_sides(
         &self,
-        marks: &[StageMarker],
+        markers: &[StageMarker],
         mut taken: Vec<Rect>,
     ) -> Vec<Option<LabelSide>> {
-        let area = |mark: &StageMarker| Rect::around(mark.position, MARKER_SIZE, MARKER_SIZE);
-        taken.extend(marks.iter().map(area));
-        let side = |mark: &StageMarker| {
+        let area = |marker: &StageMarker| Rect::around(marker.position, MARKER_SIZE, MARKER_SIZE);
+        taken.extend(markers.iter().map(area));
+        let side = |marker: &StageMarker| {
             let mut sides = [LabelSide::Left, LabelSide::Right];
-            sides.shared_sort_by_key(|side| *side != mark.side);
+            sides.shared_sort_by_key(|side| *side != marker.side);
             let side = sides.into_iter().find(|side| {
-                let name = mark.label_rect(*side);
+                let name = marker.label_rect(*side);
                 let is_free = taken.iter().all(|area| area.overlap(&name) == 0.0);
                 is_free && self.stage_rect().contains_rect(&name)
             })?;
-            taken.push(mark.label_rect(side));
+            taken.push(marker.label_rect(side));
             Some(side)
         };
-        marks.iter().map(side).collect()
+        markers.iter().map(side).collect()
     }
 }

@@ -105,7 +105,7 @@ impl Rect {
     }
 
     /// Returns whether `point` lies inside the rectangle or on its edge.
-    pub fn has_point(&self, point: Point) -> bool {
+    pub fn contains_point(&self, point: Point) -> bool {
         (self.left..=self.right).contains(&point.x) && (self.top..=self.bottom).contains(&point.y)
     }
 
@@ -156,9 +156,9 @@ pub fn flight_fraction(sent: u64, arrives: u64, now: u64) -> f64 {
 /// right of the link, so that messages in opposite directions don't collide. `from_rim` and `to_rim` are the radii of
 /// the sender and receiver. The path is shortened so that a label of size `card` barely overlaps either of them.
 pub fn message_path(
-    (from, from_rim): (Point, f64),
-    (to, to_rim): (Point, f64),
-    card: (f64, f64),
+    (from, from_radius): (Point, f64),
+    (to, to_radius): (Point, f64),
+    label_size: (f64, f64),
 ) -> (Point, Point) {
     const OFFSET_PX: f64 = 7.0;
     let length = from.distance(to);
@@ -166,13 +166,14 @@ pub fn message_path(
         return (from, to);
     }
     let (x, y) = ((to.x - from.x) / length, (to.y - from.y) / length);
-    let clear = (card.0 / 2.0 / x.abs().max(1e-9)).min(card.1 / 2.0 / y.abs().max(1e-9)) * 0.8;
-    let (from_rim, to_rim) = (from_rim + clear, to_rim + clear);
-    let shrink = (length * 0.6 / (from_rim + to_rim)).clamp(0.0, 1.0);
+    let clear =
+        (label_size.0 / 2.0 / x.abs().max(1e-9)).min(label_size.1 / 2.0 / y.abs().max(1e-9)) * 0.8;
+    let (from_radius, to_radius) = (from_radius + clear, to_radius + clear);
+    let shrink = (length * 0.6 / (from_radius + to_radius)).clamp(0.0, 1.0);
     let shift = |p: Point| p.moved(-y * OFFSET_PX, x * OFFSET_PX);
     (
-        shift(from.moved(x * from_rim * shrink, y * from_rim * shrink)),
-        shift(to.moved(-x * to_rim * shrink, -y * to_rim * shrink)),
+        shift(from.moved(x * from_radius * shrink, y * from_radius * shrink)),
+        shift(to.moved(-x * to_radius * shrink, -y * to_radius * shrink)),
     )
 }
 

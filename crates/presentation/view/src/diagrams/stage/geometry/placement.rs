@@ -5,12 +5,7 @@ use std::f64::consts::PI;
 
 impl StageLayout {
     /// Returns the centre for a box next to `anchor` (a point and a radius to keep clear), avoiding the `taken` areas.
-    pub fn place_box_avoiding(
-        &self,
-        anchor: (Point, f64),
-        size: (f64, f64),
-        taken: &[Rect],
-    ) -> Point {
+    pub fn place_box(&self, anchor: (Point, f64), size: (f64, f64), taken: &[Rect]) -> Point {
         self.best_position(anchor, size, taken).1
     }
 
@@ -21,8 +16,8 @@ impl StageLayout {
         size: (f64, f64),
         taken: &[Rect],
     ) -> (f64, Point) {
-        let spots = self.candidate_positions(anchor, size);
-        let costs = spots.map(|(far, at)| (10.0 * total_overlap(at, size, taken) + far, at));
+        let candidates = self.candidate_positions(anchor, size);
+        let costs = candidates.map(|(far, at)| (10.0 * total_overlap(at, size, taken) + far, at));
         let cheapest = costs.min_by(|a, b| a.0.total_cmp(&b.0));
         cheapest.unwrap_or((f64::INFINITY, anchor.0))
     }
@@ -31,7 +26,7 @@ impl StageLayout {
     /// box that is close to `near` and on the side facing away from the centre of the ring of members.
     pub(crate) fn candidate_positions(
         &self,
-        (near, rim): (Point, f64),
+        (near, radius): (Point, f64),
         size: (f64, f64),
     ) -> impl Iterator<Item = (f64, Point)> {
         const DISTANCES: [f64; 6] = [0.0, 14.0, 30.0, 50.0, 75.0, 105.0];
@@ -51,14 +46,16 @@ impl StageLayout {
             let turned = Point::on_unit_circle(turn);
             let x = outwards.x * turned.x - outwards.y * turned.y;
             let y = outwards.y * turned.x + outwards.x * turned.y;
-            let reach_x = rim + 12.0 + half.0 + distance;
-            let reach_y = rim + 10.0 + half.1 + distance;
-            let wanted = near.moved(reach_x * x, reach_y * y);
+            let reach_x = radius + 12.0 + half.0 + distance;
+            let reach_y = radius + 10.0 + half.1 + distance;
+            let preferred = near.moved(reach_x * x, reach_y * y);
             let at = Point::new(
-                wanted.x.clamp(half.0, (self.width - half.0).max(half.0)),
-                wanted.y.clamp(half.1, (self.height - half.1).max(half.1)),
+                preferred.x.clamp(half.0, (self.width - half.0).max(half.0)),
+                preferred
+                    .y
+                    .clamp(half.1, (self.height - half.1).max(half.1)),
             );
-            let penalty = distance + 2.0 * wanted.distance(at) + 45.0 * f64::abs(turn);
+            let penalty = distance + 2.0 * preferred.distance(at) + 45.0 * f64::abs(turn);
             (penalty, at)
         })
     }

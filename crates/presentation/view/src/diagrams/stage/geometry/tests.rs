@@ -31,7 +31,7 @@ fn box_stays_on_the_stage_and_off_its_member() {
             let layout = StageLayout::with_large_members(&ids(count), (width, height), &[]);
             for member in &layout.members {
                 let size = (210.0, 64.0);
-                let at = layout.place_box_avoiding(
+                let at = layout.place_box(
                     (member.position, layout.outer_radius()),
                     size,
                     &member_areas(&layout),
@@ -60,7 +60,7 @@ fn marker_labels_cover_neither_members_nor_each_other() {
                 side: LabelSide::Left,
             };
             let marks: Vec<StageMarker> = others.map(mark).collect();
-            let sides = layout.marker_sides_avoiding(&marks, member_areas(&layout));
+            let sides = layout.marker_label_sides(&marks, member_areas(&layout));
             let names = marks.iter().zip(&sides).filter_map(|(mark, side)| {
                 let off = match (*side)? {
                     LabelSide::Left => -LABEL_OFFSET_PX - 30.0,
@@ -96,7 +96,7 @@ fn marker_label_flips_or_hides_without_space() {
     // The first marker is only 50 pixels from the left edge. The second has the edge on its left, and the first
     // marker's label on its right. Nothing obstructs the third.
     let marks = [mark(50.0, 300.0), mark(50.0, 309.0), mark(200.0, 300.0)];
-    let sides = layout.marker_sides_avoiding(&marks, member_areas(&layout));
+    let sides = layout.marker_label_sides(&marks, member_areas(&layout));
     assert_eq!(sides, [Some(LabelSide::Right), None, Some(LabelSide::Left)]);
     let nameless = StageMarker {
         label_width: 0.0,
@@ -110,7 +110,7 @@ fn marker_label_flips_or_hides_without_space() {
         },
     ];
     assert_eq!(
-        layout.marker_sides_avoiding(&taken, member_areas(&layout))[1],
+        layout.marker_label_sides(&taken, member_areas(&layout))[1],
         Some(LabelSide::Left)
     );
 }

@@ -7,7 +7,7 @@ use crate::diagrams::stage::geometry::{Point, Rect, StageLayout, distance_to_seg
 use quorum_raft::NodeId;
 
 /// The length of a client's connection line that leaves space for a request's label, in pixels.
-const WIRE_PX: f64 = 64.0;
+const CLIENT_LINK_LENGTH_PX: f64 = 64.0;
 /// The length of the stage's longer edge below which a full card would dwarf the members, in pixels.
 const MIN_STAGE_FOR_FULL_PX: f64 = 500.0;
 /// The space between two cards, in pixels.
@@ -68,13 +68,13 @@ impl PartitionLayout {
         taken: &[Rect],
     ) -> Option<Point> {
         let size = (card.pixels().0 + 2.0 * GAP_PX, card.pixels().1 + GAP_PX);
-        let (wanted, side) = self.preferred_card_centre(layout, member, size)?;
+        let (preferred, side) = self.preferred_card_centre(layout, member, size)?;
         let links = &link_segments(layout, &side.members, &[]);
         if card == ClientCardSize::NameOnly {
             return Some(best_position(
                 layout,
                 size,
-                wanted,
+                preferred,
                 &side.polygons,
                 taken,
                 links,
@@ -82,7 +82,7 @@ impl PartitionLayout {
         }
         let search = PositionSearch {
             layout,
-            wanted,
+            preferred,
             taken,
             links,
             may_overlap: false,
@@ -110,7 +110,7 @@ impl PartitionLayout {
         // There is usually more space beside the ring than above or below it.
         let outwards = Point::on_unit_circle(member.angle);
         let aside = if outwards.x > 0.01 { 1.0 } else { -1.0 };
-        let reach = layout.outer_radius() + WIRE_PX + size.0 / 2.0;
+        let reach = layout.outer_radius() + CLIENT_LINK_LENGTH_PX + size.0 / 2.0;
         Some((
             member
                 .position

@@ -32,9 +32,9 @@ pub(super) fn side_outlines(
     let borders = PartitionLineRouter::new(layout, taken, cards).route(&starts, packing);
     let (mut cuts, mut polygons) = (Vec::new(), vec![Vec::new(); sides.len()]);
     for (i, (side, run)) in wedges.iter().enumerate() {
-        let ([hub, gap, exit], [_, next_gap, next_exit]) =
+        let ([junction, gap, exit], [_, next_gap, next_exit]) =
             (borders[i], borders[(i + 1) % borders.len()]);
-        let points = vec![next_exit, next_gap, hub, gap, exit];
+        let points = vec![next_exit, next_gap, junction, gap, exit];
         polygons[*side].push(
             [
                 points.clone(),
@@ -98,11 +98,11 @@ impl<'a> PartitionLineRouter<'a> {
     /// Routes one border per index `i` in `starts`, passing between members `i - 1` and `i` on the ring. Returns three
     /// points per border: the hub where all borders meet, a point between the two members, and the outer end.
     fn route(&mut self, starts: &[usize], packing: Packing) -> Vec<[Point; 3]> {
-        let (hub, gaps) = self.junction_and_gap_points(starts, packing);
+        let (junction, gaps) = self.junction_and_gap_points(starts, packing);
         let border = |gap: Point| {
-            let exit = self.endpoint_on_stage_edge(hub, gap);
+            let exit = self.endpoint_on_stage_edge(junction, gap);
             self.lines_to_avoid.push((gap, exit));
-            [hub, gap, exit]
+            [junction, gap, exit]
         };
         gaps.into_iter().map(border).collect()
     }
@@ -135,24 +135,24 @@ impl<'a> PartitionLineRouter<'a> {
         let pairs = gaps(first).flat_map(|a| gaps(second).map(move |b| (a, b)));
         let lines = pairs.flat_map(|((cost_a, a), (cost_b, b))| {
             [0.0, 0.35, 0.7, 1.0].map(|bend| {
-                let hub = a.lerp(b, 0.5).lerp(layout.centre, bend);
+                let junction = a.lerp(b, 0.5).lerp(layout.centre, bend);
                 let cost = cost_a
                     + cost_b
                     + bend * 12.0
-                    + self.segment_cost(hub, a)
-                    + self.segment_cost(hub, b);
-                (cost, [hub, a, b])
+                    + self.segment_cost(junction, a)
+                    + self.segment_cost(junction, b);
+                (cost, [junction, a, b])
             })
         });
-        let [hub, a, b] = cheapest(lines);
-        (hub, vec![a, b])
+        let [junction, a, b] = cheapest(lines);
+        (junction, vec![a, b])
     }
 
     /// Returns the point at which a border reaches the diagram's edge. The border runs from `hub` to `gap`, a point
     /// between two members, and may bend there to avoid obstacles.
-    fn endpoint_on_stage_edge(&self, hub: Point, gap: Point) -> Point {
+    fn endpoint_on_stage_edge(&self, junction: Point, gap: Point) -> Point {
         let layout = self.layout;
-        let straight = (gap.y - hub.y).atan2(gap.x - hub.x);
+        let straight = (gap.y - junction.y).atan2(gap.x - junction.x);
         cheapest((-10..=10).map(|tenth: i32| {
             let direction = Point::on_unit_circle(straight + f64::from(tenth) * 0.16);
             let until = |at: f64, step: f64, end: f64| {
@@ -180,7 +180,8 @@ impl<'a> PartitionLineRouter<'a> {
         const COST_OF_CROSSING: f64 = 150.0;
         let steps = (from.distance(to) / STEP).ceil().max(1.0);
         let points = (0..=steps as u32).map(|step| from.lerp(to, f64::from(step) / steps));
-        let covered = points.filter(|at| self.obstacles.iter().any(|area| area.has_point(*at)));
+        let covered =
+            points.filter(|at| self.obstacles.iter().any(|area| area.contains_point(*at)));
         let lines = self.lines_to_avoid.iter();
         let crossed = lines.filter(|(a, b)| crossing_fraction(from, to, *a, *b).is_some());
         covered.count() as f64 * STEP + crossed.count() as f64 * COST_OF_CROSSING

@@ -27,10 +27,10 @@ pub(super) fn place_central_meter(
     } else {
         0.0
     };
-    let wanted = layout.centre.moved(0.0, below);
+    let preferred = layout.centre.moved(0.0, below);
     let search = PositionSearch {
         layout,
-        wanted,
+        preferred,
         taken,
         links: &[],
         may_overlap: false,
@@ -54,7 +54,7 @@ pub(super) fn place_meters(
         };
         let search = PositionSearch {
             layout,
-            wanted: member_centroid(layout, &region.members),
+            preferred: member_centroid(layout, &region.members),
             taken,
             links: &link_segments(layout, &region.members, cards),
             may_overlap: false,
@@ -77,7 +77,7 @@ pub(super) fn place_side_labels(
         let (polygons, links) = (&region.polygons, link_segments(layout, members, cards));
         let search = PositionSearch {
             layout,
-            wanted: corner,
+            preferred: corner,
             taken,
             links: &links,
             may_overlap: false,
@@ -102,7 +102,7 @@ impl PartitionArea {
         meter: &QuorumMeter,
         layout: &StageLayout,
     ) -> Option<(Point, QuorumMeterSize)> {
-        let (sizes, (width, height)) = (empty_meter_sizes(layout), self.meter_room);
+        let (sizes, (width, height)) = (empty_meter_sizes(layout), self.max_meter_size);
         let mut sizes = sizes.iter().map(|size| size.with_rows_of(meter));
         self.quorum_meter_centre
             .zip(sizes.find(|size| size.width <= width && size.height <= height))
@@ -124,13 +124,13 @@ impl PartitionArea {
             // Room for several candidates is reserved in advance, so that nothing moves during an election.
             for (candidates, penalty) in [(self.members.len(), 0.0), (0, COST_OF_SINGLE_ROW)] {
                 let penalty = penalty + size_cost;
-                let room = size.room_for(candidates);
+                let room = size.required_size(candidates);
                 let outer = (room.0 + size.margin(), room.1 + size.margin());
                 if let Some((cost, at)) =
                     search.cheapest_below(lowest_cost - penalty, outer, &self.polygons)
                 {
                     lowest_cost = cost + penalty;
-                    (self.quorum_meter_centre, self.meter_room) = (Some(at), room);
+                    (self.quorum_meter_centre, self.max_meter_size) = (Some(at), room);
                     area = Some(Rect::around(at, outer.0, outer.1));
                 }
             }

@@ -52,7 +52,7 @@ pub struct PartitionArea {
     /// and if no meter fits.
     pub quorum_meter_centre: Option<Point>,
     /// The largest width and height that the meter may have.
-    pub(crate) meter_room: (f64, f64),
+    pub(crate) max_meter_size: (f64, f64),
 }
 
 impl PartitionArea {
@@ -62,7 +62,7 @@ impl PartitionArea {
             members,
             label_placement: None,
             quorum_meter_centre: None,
-            meter_room: (f64::INFINITY, f64::INFINITY),
+            max_meter_size: (f64::INFINITY, f64::INFINITY),
         }
     }
 }
@@ -137,8 +137,8 @@ fn client_link_segments(
     layout: &StageLayout,
     cards: &[ClientRectAndEndpoint],
 ) -> Vec<(Point, Point)> {
-    let wire = |(card, member): &ClientRectAndEndpoint| {
+    let link_segment = |(card, member): &ClientRectAndEndpoint| {
         Some((client_link_start(card), layout.member(*member)?.position))
     };
-    cards.iter().filter_map(wire).collect()
+    cards.iter().filter_map(link_segment).collect()
 }

@@ -8,27 +8,27 @@ use crate::diagrams::stage::partition_lines::crossing_fraction;
 pub(crate) fn best_position(
     layout: &StageLayout,
     size: (f64, f64),
-    wanted: Point,
+    preferred: Point,
     polygons: &[Vec<Point>],
     taken: &[Rect],
     links: &[(Point, Point)],
 ) -> Point {
     let search = PositionSearch {
         layout,
-        wanted,
+        preferred,
         taken,
         links,
         may_overlap: true,
     };
     let found = search.cheapest_below(f64::INFINITY, size, polygons);
-    found.map_or(wanted, |(_, at)| at)
+    found.map_or(preferred, |(_, at)| at)
 }
 
 /// A grid search for the centre of a box. Roughly in order of importance, the box should avoid the `taken` areas, stay
 /// on its side of the partition, avoid the `links`, and be near `wanted`.
 pub(super) struct PositionSearch<'a> {
     pub layout: &'a StageLayout,
-    pub wanted: Point,
+    pub preferred: Point,
     pub taken: &'a [Rect],
     pub links: &'a [(Point, Point)],
     pub may_overlap: bool,
@@ -50,7 +50,8 @@ impl PositionSearch<'_> {
         if limit <= 0.0 {
             return None;
         }
-        let (layout, wanted, taken, links) = (self.layout, self.wanted, self.taken, self.links);
+        let (layout, preferred, taken, links) =
+            (self.layout, self.preferred, self.taken, self.links);
         let on_stage = |at: Point| {
             Point::new(
                 at.x.min(layout.width - width / 2.0).max(width / 2.0),
@@ -62,9 +63,9 @@ impl PositionSearch<'_> {
             let rows = 0..=(layout.height / step) as u32;
             rows.map(move |y| Point::new(f64::from(x) * step, f64::from(y) * step))
         });
-        let mut best = (limit, wanted);
-        for at in [wanted].into_iter().chain(grid).map(on_stage) {
-            let mut cost = at.distance(wanted);
+        let mut best = (limit, preferred);
+        for at in [preferred].into_iter().chain(grid).map(on_stage) {
+            let mut cost = at.distance(preferred);
             if cost >= best.0 {
                 continue;
             }

@@ -20,7 +20,7 @@ fn cut_links(from: &[u64], to: &[u64]) -> Vec<LinkView> {
             from: Address::Member(NodeId(a)),
             to: Address::Member(NodeId(b)),
             cut: true,
-            refused: false,
+            is_tls_rejected: false,
             held: false,
             loss_ppm: 0,
             duplicate_ppm: 0,

@@ -2,7 +2,7 @@
 
 use super::*;
 use crate::diagrams::stage::geometry::{Point, QuorumMeterSize, message_path, stage_zoom};
-use crate::diagrams::stage::message_placement::{RestingMessage, place_resting_messages};
+use crate::diagrams::stage::message_placement::{StationaryMessage, place_stationary_messages};
 use crate::diagrams::stage::partition_areas::{FULL_LABEL_SIZE, SHORT_LABEL_SIZE, contains_point};
 use crate::diagrams::stage::side_letters::{letter_areas, needs_letters};
 use crate::model::replication::{MeterState, MeterSubject, QuorumMeter, Tally};
@@ -35,7 +35,7 @@ struct Stage {
     cards: [Rect; 2],
     layout: StageLayout,
     partition: PartitionLayout,
-    messages: Vec<RestingMessage>,
+    messages: Vec<StationaryMessage>,
     /// The start of each message's path, and its position before it was moved.
     message_origins: Vec<[Point; 2]>,
 }
@@ -138,7 +138,7 @@ impl Stage {
             tallies: vec![tally.clone()],
             state: MeterState::Counting,
             candidates: vec![(id, tally); rows],
-            attempt: None,
+            attempt_number: None,
             shown_until: None,
             finished_at: None,
         };
@@ -200,7 +200,7 @@ impl Stage {
                 );
                 let at = path.0.lerp(path.1, fraction);
                 self.messages
-                    .push(RestingMessage::new(path, at, Some(label)));
+                    .push(StationaryMessage::new(path, at, Some(label)));
                 self.message_origins.push([path.0, at]);
             }
         }
@@ -215,7 +215,7 @@ impl Stage {
                 .filter(|it| it.0.starts_with("meter"))
                 .map(|it| it.1),
         );
-        place_resting_messages(layout, &self.partition, &obstacles, &mut self.messages);
+        place_stationary_messages(layout, &self.partition, &obstacles, &mut self.messages);
     }
 
     fn first_defect(&self) -> Option<String> {

@@ -31,11 +31,11 @@ pub struct ChecksView {
     /// One row per property, in display order.
     pub rows: Vec<CheckRow>,
     /// The Raft rules that are switched off in this simulation run.
-    pub rules: Vec<DisabledRule>,
+    pub disabled_rules: Vec<DisabledRule>,
     /// The total number of checks over all properties.
-    pub checked: u64,
+    pub check_count: u64,
     /// The number of violated properties.
-    pub violated: usize,
+    pub violated_property_count: usize,
     /// The current position on the timeline (the playhead).
     pub now: Position,
 }
@@ -44,12 +44,12 @@ pub struct ChecksView {
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum CheckStatus {
     /// There was nothing to check yet.
-    NotYet,
+    NotChecked,
     /// The property holds so far.
     Holds,
     Violated,
     /// The result is inconclusive, typically because a linearizability search exceeded its step limit.
-    Unknown {
+    Inconclusive {
         /// The step limit of a linearizability search.
         budget: u64,
         /// The number of linearizability checks that ended without a result. There is one check per group of keys that
@@ -65,22 +65,22 @@ pub struct CheckRow {
     pub name: String,
     /// A description of what the property requires.
     pub description: &'static str,
-    pub checked: u64,
+    pub check_count: u64,
     /// The number of failed checks.
-    pub violated: u64,
-    pub verdict: CheckStatus,
+    pub violation_count: u64,
+    pub status: CheckStatus,
     /// The first few distinct violations in the run, including any after the playhead. Each is a list of observations
     /// that contradict each other, oldest first.
     pub violations: Vec<Vec<EvidenceView>>,
     /// The timeline position of the property's first violation. `None` unless that violation is after the playhead.
-    pub later: Option<Position>,
+    pub upcoming_violation: Option<Position>,
 }
 
 /// One of the contradicting observations that make up a safety violation.
 #[derive(Clone, PartialEq, Debug)]
 pub struct EvidenceView {
     /// The text to display: either a description of what was observed, or a client request with its response.
-    pub claim: String,
+    pub description: String,
     pub at: Position,
     /// The client operation that was observed, if any.
     pub operation: Option<OperationId>,
@@ -138,13 +138,13 @@ pub fn checks_view(session: &Session) -> ChecksView {
     for property in Property::ALL {
         let count = checker.count(property);
         let unknown = property == Property::Linearizability && undecided > 0;
-        let verdict = match count.checked {
+        let status = match count.checked {
             _ if count.violated > 0 => CheckStatus::Violated,
-            _ if unknown => CheckStatus::Unknown {
+            _ if unknown => CheckStatus::Inconclusive {
                 budget: BUDGET,
                 groups: undecided,
             },
-            0 => CheckStatus::NotYet,
+            0 => CheckStatus::NotChecked,
             _ => CheckStatus::Holds,
         };
         let all = session.branch_violations().iter();
@@ -158,16 +158,16 @@ pub fn checks_view(session: &Session) -> ChecksView {
                 distinct.push(violation);
             }
         }
-        view.checked += count.checked;
-        view.violated += usize::from(count.violated > 0);
+        view.check_count += count.checked;
+        view.violated_property_count += usize::from(count.violated > 0);
         view.rows.push(CheckRow {
             property,
             name: rules::property_name(property),
             description: rules::property_description(property),
-            checked: count.checked,
-            violated: count.violated,
-            verdict,
-            later: first.filter(|at| at.step > view.now.step),
+            check_count: count.checked,
+            violation_count: count.violated,
+            status,
+            upcoming_violation: first.filter(|at| at.step > view.now.step),
             violations: distinct
                 .into_iter()
                 .take(MAX_VIOLATIONS_SHOWN)
@@ -176,7 +176,7 @@ pub fn checks_view(session: &Session) -> ChecksView {
         });
     }
     let off = session.options().raft.rules.switched_off();
-    view.rules = off
+    view.disabled_rules = off
         .map(|rule| DisabledRule {
             description: rules::description(rule),
             section: rules::rule_citation(rule),
@@ -194,7 +194,7 @@ pub(crate) fn evidence_views(session: &Session, violation: &Violation) -> Vec<Ev
     let ops = conflicting_operations(session, violation);
     let last = ops.last().map(|operation| operation.id);
     let from_operation = |operation: &&Operation| EvidenceView {
-        claim: format_operation(operation),
+        description: format_operation(operation),
         at: if Some(operation.id) == last {
             evidence_position(&violation.later)
         } else {
@@ -203,7 +203,7 @@ pub(crate) fn evidence_views(session: &Session, violation: &Violation) -> Vec<Ev
         operation: Some(operation.id),
     };
     let from_claim = |evidence: &Evidence| EvidenceView {
-        claim: names.localize(&evidence.claim),
+        description: names.localize(&evidence.claim),
         at: evidence_position(evidence),
         operation: None,
     };
@@ -268,8 +268,8 @@ fn format_operation(operation: &Operation) -> String {
     let view = operation_view(operation);
     let response = match view.outcome {
         OutcomeView::Pending => "…".to_owned(),
-        OutcomeView::Done(lines) if lines.is_empty() => tr!("write.no-key").to_owned(),
-        OutcomeView::Done(lines) => lines.join(" "),
+        OutcomeView::Succeeded(lines) if lines.is_empty() => tr!("write.no-key").to_owned(),
+        OutcomeView::Succeeded(lines) => lines.join(" "),
         OutcomeView::Failed(text) | OutcomeView::Indeterminate(text) => text,
     };
     let line = format!("{} → {response}", view.command);

@@ -50,25 +50,25 @@ pub struct KeyQuery {
 pub struct KeysView {
     pub member: NodeId,
     /// Whether the member is running. A stopped member has no store in memory.
-    pub running: bool,
+    pub is_running: bool,
     /// The current revision of the member's store.
     pub revision: u64,
     /// The revision before which the history is compacted, or -1 if it has never been compacted.
-    pub compacted: i64,
+    pub compact_revision: i64,
     /// The store revision of every member.
     pub stores: Vec<StoreView>,
     /// The total number of keys in the list.
     pub total: usize,
     /// The list index of the first visible row.
-    pub first: usize,
+    pub first_row: usize,
     /// The visible rows.
     pub rows: Vec<KeyRow>,
     /// The details of the selected key, if any.
-    pub open: Option<KeyDetails>,
+    pub selected: Option<KeyDetails>,
     /// The store's leases, ordered by ID and limited to the first `MAX_LEASES`.
     pub leases: Vec<LeaseView>,
     /// The number of leases omitted from `leases`.
-    pub more_leases: usize,
+    pub omitted_leases: usize,
 }
 
 /// The revision of a member's store, and its lag behind the other members.
@@ -80,7 +80,7 @@ pub struct StoreView {
     /// The store's revision, or `None` while the member is down.
     pub revision: Option<u64>,
     /// The number of revisions by which the store lags behind the most up-to-date member.
-    pub behind: u64,
+    pub revisions_behind: u64,
 }
 
 /// A row of the key list.
@@ -102,9 +102,9 @@ pub enum KeyState {
     Present {
         value: String,
         /// The revision that created the key.
-        created: u64,
+        create_revision: u64,
         /// The revision of the last put.
-        modified: u64,
+        mod_revision: u64,
         /// The number of puts since the key was created.
         version: u64,
         /// The ID of the lease that the key is attached to, if any.
@@ -133,7 +133,7 @@ pub struct DifferingReplica {
     pub member: NodeId,
     /// The member's Raft term. The UI colours members by term.
     pub term: Term,
-    pub lag: DifferenceCause,
+    pub cause: DifferenceCause,
     pub state: KeyState,
 }
 
@@ -149,10 +149,10 @@ pub struct KeyDetails {
     /// The key's uncompacted revisions, latest first.
     pub history: Vec<KeyRevision>,
     /// The number of older uncompacted revisions omitted from `history`.
-    pub older: usize,
+    pub omitted_revisions: usize,
     /// The number of puts to the key that compaction has removed. This is only a lower bound if the key was ever
     /// deleted, because a delete resets the key's version counter.
-    pub compacted: u64,
+    pub compacted_puts: u64,
 }
 
 #[derive(Clone, PartialEq, Debug)]
@@ -169,11 +169,11 @@ pub struct LeaseView {
     /// The lease ID in hexadecimal, as etcdctl prints it.
     pub id: String,
     /// The granted TTL, in seconds.
-    pub granted: i64,
+    pub granted_ttl_secs: i64,
     /// The remaining TTL in seconds by the leader's clock, or `None` while there is no leader.
-    pub left: Option<u64>,
+    pub remaining_ttl_secs: Option<u64>,
     /// The number of keys attached to the lease.
-    pub keys: usize,
+    pub key_count: usize,
     /// The first attached key, escaped and truncated; empty if there is none.
     pub first_key: String,
 }
@@ -238,15 +238,15 @@ pub fn keys_view(
     let local = member_store(world, query.member);
     let revisions = running_stores(world).map(|(_, store)| store.revision().0);
     let highest = revisions.max();
-    let first = rows.0.min(listed.len());
-    let last = first.saturating_add(rows.1).min(listed.len());
-    let (leases, more_leases) =
+    let first_row = rows.0.min(listed.len());
+    let last = first_row.saturating_add(rows.1).min(listed.len());
+    let (leases, omitted_leases) =
         local.map_or_else(Default::default, |local| lease_views(world, local));
     KeysView {
         member: query.member,
-        running: local.is_some(),
+        is_running: local.is_some(),
         revision: local.map_or(0, |store| store.revision().0),
-        compacted: local.map_or(-1, Store::compact_revision),
+        compact_revision: local.map_or(-1, Store::compact_revision),
         stores: world
             .visible_members()
             .map(|member| {
@@ -255,21 +255,21 @@ pub fn keys_view(
                     member: member.id(),
                     term: term_of(world, member.id()),
                     revision,
-                    behind: revision.map_or(0, |r| highest.unwrap_or(r) - r),
+                    revisions_behind: revision.map_or(0, |r| highest.unwrap_or(r) - r),
                 }
             })
             .collect(),
         total: listed.len(),
-        first,
+        first_row,
         rows: local.map_or_else(Vec::new, |local| {
-            let rows = listed[first..last].iter();
+            let rows = listed[first_row..last].iter();
             rows.map(|key| key_row(world, local, key)).collect()
         }),
-        open: local
+        selected: local
             .zip(open)
             .map(|(local, key)| key_details(world, local, key, listed)),
         leases,
-        more_leases,
+        omitted_leases,
     }
 }
 
@@ -281,7 +281,7 @@ fn key_row(world: &World, local: &Store, key: &Bytes) -> KeyRow {
         (!same_version(ours, theirs)).then(|| DifferingReplica {
             member,
             term: term_of(world, member),
-            lag: difference_cause((local, ours), (store, theirs)),
+            cause: difference_cause((local, ours), (store, theirs)),
             state: key_state(theirs),
         })
     });
@@ -322,8 +322,8 @@ fn key_state(version: Option<&KeyValue>) -> KeyState {
         Some(kv) if kv.version == 0 => KeyState::Deleted(kv.mod_revision.0),
         Some(kv) => KeyState::Present {
             value: value_preview(&kv.value),
-            created: kv.create_revision.0,
-            modified: kv.mod_revision.0,
+            create_revision: kv.create_revision.0,
+            mod_revision: kv.mod_revision.0,
             version: kv.version,
             lease: kv.lease.is_some().then(|| kv.lease.to_string()),
         },
@@ -353,8 +353,8 @@ fn key_details(world: &World, local: &Store, key: &Bytes, listed: &[Bytes]) -> K
                 value: value_preview(&kv.value),
             })
             .collect(),
-        older: retained.saturating_sub(MAX_REVISIONS),
-        compacted: oldest.map_or(0, |kv| kv.version.saturating_sub(1)),
+        omitted_revisions: retained.saturating_sub(MAX_REVISIONS),
+        compacted_puts: oldest.map_or(0, |kv| kv.version.saturating_sub(1)),
     }
 }
 
@@ -365,9 +365,9 @@ fn lease_views(world: &World, local: &Store) -> (Vec<LeaseView>, usize) {
         .iter()
         .map(|lease| LeaseView {
             id: lease.id.to_string(),
-            granted: lease.ttl,
-            left: lease_seconds_left(world, lease.id),
-            keys: 0,
+            granted_ttl_secs: lease.ttl,
+            remaining_ttl_secs: lease_seconds_left(world, lease.id),
+            key_count: 0,
             first_key: String::new(),
         })
         .collect();
@@ -377,8 +377,8 @@ fn lease_views(world: &World, local: &Store) -> (Vec<LeaseView>, usize) {
                 continue;
             };
             let view = &mut views[index];
-            view.keys += 1;
-            if view.keys == 1 {
+            view.key_count += 1;
+            if view.key_count == 1 {
                 view.first_key = clipped(&escape_bytes(&kv.key), 24);
             }
         }

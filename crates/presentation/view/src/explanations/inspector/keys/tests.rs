@@ -37,11 +37,11 @@ fn key_shows_value_revisions_and_history() {
     send(&mut session, leader, Request::put("a", "{\"n\":2}"));
     let view = build_view(&session, &key_query(leader), "a");
     assert_eq!(key_names(&view), ["a", "b"]);
-    assert_eq!((view.revision, view.compacted), (4, -1));
+    assert_eq!((view.revision, view.compact_revision), (4, -1));
     let expected = KeyState::Present {
         value: "{\"n\":2}".to_owned(),
-        created: 2,
-        modified: 4,
+        create_revision: 2,
+        mod_revision: 4,
         version: 2,
         lease: None,
     };
@@ -51,8 +51,11 @@ fn key_shows_value_revisions_and_history() {
             .iter()
             .all(|row| row.differing_replicas.is_empty())
     );
-    let open = view.open.unwrap();
-    assert_eq!((open.index, open.compacted, open.older), (Some(0), 0, 0));
+    let open = view.selected.unwrap();
+    assert_eq!(
+        (open.index, open.compacted_puts, open.omitted_revisions),
+        (Some(0), 0, 0)
+    );
     assert_eq!(open.value.unwrap().text, "{\n  \"n\": 2\n}");
     let history = open.history.iter();
     let history: Vec<(u64, u64)> = history.map(|r| (r.revision, r.version)).collect();
@@ -71,9 +74,9 @@ fn key_history_shows_compaction_and_deletion() {
     };
     send(&mut session, leader, Request::Compaction(compact));
     let before = build_view(&session, &key_query(leader), "a");
-    assert_eq!(before.compacted, 4);
-    let open = before.open.unwrap();
-    assert_eq!((open.history.len(), open.compacted), (1, 2));
+    assert_eq!(before.compact_revision, 4);
+    let open = before.selected.unwrap();
+    assert_eq!((open.history.len(), open.compacted_puts), (1, 2));
 
     send(&mut session, leader, Request::delete("a"));
     let mut query = key_query(leader);
@@ -81,7 +84,7 @@ fn key_history_shows_compaction_and_deletion() {
     query.filter = Filter::Deleted;
     let after = build_view(&session, &query, "a");
     assert_eq!(after.rows[0].local_state, KeyState::Deleted(5));
-    let open = after.open.unwrap();
+    let open = after.selected.unwrap();
     assert_eq!((open.history[0].version, open.value), (0, None));
 }
 
@@ -98,7 +101,7 @@ fn lagging_member_is_flagged_from_both_sides() {
     let lag = |row: &KeyRow| {
         row.differing_replicas
             .first()
-            .map(|other| (other.member, other.lag))
+            .map(|other| (other.member, other.cause))
     };
     let rows = on_leader.rows.iter();
     let lags: Vec<_> = rows.map(|row| (&row.name[..], lag(row))).collect();
@@ -106,7 +109,7 @@ fn lagging_member_is_flagged_from_both_sides() {
     assert_eq!(lags, [("a", behind), ("b", None), ("c", behind)]);
     let mut stores = on_leader.stores.iter();
     let store = stores.find(|store| store.member == lagging).unwrap();
-    assert_eq!((store.revision, store.behind), (Some(3), 2));
+    assert_eq!((store.revision, store.revisions_behind), (Some(3), 2));
 
     let on_lagging = build_view(&session, &key_query(lagging), "c");
     assert_eq!(key_names(&on_lagging), ["a", "b", "c"]);
@@ -115,7 +118,7 @@ fn lagging_member_is_flagged_from_both_sides() {
     assert!(
         replicas
             .iter()
-            .all(|other| other.lag == DifferenceCause::Ahead)
+            .all(|other| other.cause == DifferenceCause::Ahead)
     );
     let different = KeyQuery {
         filter: Filter::Different,
@@ -130,7 +133,7 @@ fn a_crashed_member_has_no_keys_in_memory() {
     send(&mut session, leader, Request::put("a", "1"));
     session.act(Action::Crash { member: leader }).unwrap();
     let view = build_view(&session, &key_query(leader), "a");
-    assert!(!view.running && view.rows.is_empty() && view.open.is_none());
+    assert!(!view.is_running && view.rows.is_empty() && view.selected.is_none());
     let down = view.stores.iter().filter(|store| store.revision.is_none());
     assert_eq!(down.count(), 1);
 }
@@ -154,12 +157,18 @@ fn remaining_lease_ttl_comes_from_the_leader() {
     let other = NodeId(leader.0 % 3 + 1);
     let view_of = |session: &Session| build_view(session, &key_query(other), "lock");
     let lease = view_of(&session).leases[0].clone();
-    assert_eq!((&lease.id[..], lease.granted), ("0000000000000010", 60));
-    assert_eq!((lease.keys, &lease.first_key[..]), (1, "lock"));
-    assert!(matches!(lease.left, Some(48..=50)), "{lease:?}");
+    assert_eq!(
+        (&lease.id[..], lease.granted_ttl_secs),
+        ("0000000000000010", 60)
+    );
+    assert_eq!((lease.key_count, &lease.first_key[..]), (1, "lock"));
+    assert!(
+        matches!(lease.remaining_ttl_secs, Some(48..=50)),
+        "{lease:?}"
+    );
     session.act(Action::Crash { member: leader }).unwrap();
     session.advance(10_000);
-    assert_eq!(view_of(&session).leases[0].left, None);
+    assert_eq!(view_of(&session).leases[0].remaining_ttl_secs, None);
 }
 
 #[test]
@@ -178,7 +187,7 @@ fn prefix_filters_and_paging_slices_the_key_list() {
     let all = matching_keys(world, &prefix(""));
     assert_eq!(all.len(), 4);
     let part = keys_view(world, &prefix(""), &all, (2, 1), None);
-    assert_eq!((part.first, part.total), (2, 4));
+    assert_eq!((part.first_row, part.total), (2, 4));
     assert_eq!(key_names(&part), ["a/2"]);
     let past_end = keys_view(world, &prefix(""), &all, (9, 5), None);
     assert!(past_end.rows.is_empty());

@@ -65,13 +65,13 @@ impl<'a> BarPainter<'a> {
                 linearized = order.to_vec();
             }
         }
-        let from = SimTime(plot.view.start().0.saturating_sub(MAX_APPLY_DELAY_US));
+        let from = SimTime(plot.window.start().0.saturating_sub(MAX_APPLY_DELAY_US));
         BarPainter {
             options,
             plot,
             now: session.end().time,
             names: Names::from_world(session.world()),
-            apply_times: first_apply_times(session, from, plot.view.to()),
+            apply_times: first_apply_times(session, from, plot.window.to()),
             conflicting,
             linearized_prefix: linearized,
         }
@@ -91,7 +91,7 @@ impl<'a> BarPainter<'a> {
     fn applied_at(&self, operation: &Operation) -> Option<SimTime> {
         let at = *self.apply_times.get(&operation.id)?;
         let known =
-            operation.called.0.saturating_add(MAX_APPLY_DELAY_US) >= self.plot.view.start().0;
+            operation.called.0.saturating_add(MAX_APPLY_DELAY_US) >= self.plot.window.start().0;
         (known && operation.call.is_write()).then_some(at)
     }
 
@@ -104,7 +104,7 @@ impl<'a> BarPainter<'a> {
         let max_right = bar.next_bar_x.max(min_right);
         let right = plot.clamped_x(ended).max(min_right).min(max_right);
         let unknown = is_indeterminate(operation);
-        let effect = self.applied_at(operation);
+        let applied_time = self.applied_at(operation);
         let selected = self.options.selected == Some(operation.id);
         let open = unknown || returned.is_none();
         let style = match returned {
@@ -115,7 +115,7 @@ impl<'a> BarPainter<'a> {
         };
         let geometry = if open {
             // An indeterminate write's bar ends where it was applied or, failing that, at the edge of the plot.
-            let tail = match effect {
+            let tail = match applied_time {
                 Some(at) if unknown => plot.clamped_x(at.max(ended)),
                 _ if unknown => plot.width,
                 _ => right,
@@ -131,7 +131,9 @@ impl<'a> BarPainter<'a> {
             let [x, top, bottom] = [right, y, y + BAR_HEIGHT].map(format_coord);
             diagram.add_shape(style, Geometry::Path(format!("M{x} {top}V{bottom}")), None);
         }
-        if let Some(at) = effect.filter(|at| (plot.view.start()..=plot.view.to()).contains(at)) {
+        if let Some(at) =
+            applied_time.filter(|at| (plot.window.start()..=plot.window.to()).contains(at))
+        {
             diagram.add_shape(
                 ShapeStyle::Effect,
                 applied_marker_shape(plot.x(at), y),
@@ -151,13 +153,15 @@ impl<'a> BarPainter<'a> {
         let label = bar_label(operation, conflicts, order);
         if let Some((x, text)) = fit_label(&label, left, right, bar.next_bar_x.min(plot.width)) {
             let text = Geometry::Text(Point::new(x, y + BAR_HEIGHT - 3.5), text);
-            diagram.add_shape(ShapeStyle::Label, text, None).selected = selected;
+            diagram
+                .add_shape(ShapeStyle::MessageLabel, text, None)
+                .selected = selected;
         }
         let target = HitTarget {
             target: Selectable::Operation(operation.id),
             from: Point::new(left, y + BAR_HEIGHT / 2.0),
             to: Point::new(right, y + BAR_HEIGHT / 2.0),
-            description: self.describe_operation(operation, effect, conflicts, order),
+            description: self.describe_operation(operation, applied_time, conflicts, order),
         };
         add_hit_target(diagram, target);
     }
@@ -165,7 +169,7 @@ impl<'a> BarPainter<'a> {
     fn describe_operation(
         &self,
         operation: &Operation,
-        effect: Option<SimTime>,
+        applied_time: Option<SimTime>,
         conflicts: bool,
         order: Option<usize>,
     ) -> String {
@@ -189,7 +193,7 @@ impl<'a> BarPainter<'a> {
             text.push(' ');
             text.push_str(more);
         };
-        if let Some(at) = effect {
+        if let Some(at) = applied_time {
             add(&tr!("clients.effect", time = at));
         }
         if conflicts {
@@ -237,7 +241,7 @@ fn fit_label(label: &str, left: f64, right: f64, max_x: f64) -> Option<(f64, Str
 /// label starts with `!`. `order` is the operation's index in a linearization, and is shown as `#1`, `#2` and so on.
 fn bar_label(operation: &Operation, conflicts: bool, order: Option<usize>) -> String {
     let client = client_letter(operation.client);
-    let sign = match &operation.returned {
+    let symbol = match &operation.returned {
         None => " …",
         Some((_, Outcome::Failed(_))) if is_indeterminate(operation) => " ?",
         Some((_, Outcome::Failed(_))) => " ✕",
@@ -246,7 +250,7 @@ fn bar_label(operation: &Operation, conflicts: bool, order: Option<usize>) -> St
     let order = order.map_or_else(String::new, |index| format!("#{} ", index + 1));
     let conflicts = if conflicts { "! " } else { "" };
     let summary = operation_summary(operation);
-    format!("{conflicts}{order}{client} {summary}{sign}")
+    format!("{conflicts}{order}{client} {summary}{symbol}")
 }
 
 fn operation_summary(operation: &Operation) -> String {
@@ -277,8 +281,8 @@ fn operation_summary(operation: &Operation) -> String {
 fn response_text(operation: &Operation) -> String {
     match operation_view(operation).outcome {
         OutcomeView::Pending => String::new(),
-        OutcomeView::Done(lines) if lines.is_empty() => tr!("clients.nothing").to_owned(),
-        OutcomeView::Done(lines) => clipped(&lines.join(" "), 80),
+        OutcomeView::Succeeded(lines) if lines.is_empty() => tr!("clients.nothing").to_owned(),
+        OutcomeView::Succeeded(lines) => clipped(&lines.join(" "), 80),
         OutcomeView::Failed(text) | OutcomeView::Indeterminate(text) => text,
     }
 }
@@ -297,7 +301,7 @@ pub struct OperationDetails {
     /// The text of the response or error; empty while the operation is pending.
     pub response: String,
     /// Whether the operation is an indeterminate write: it failed, but may still have taken effect.
-    pub unknown: bool,
+    pub is_indeterminate: bool,
     /// The time at which the first member applied the write, if known.
     pub applied_at: Option<SimTime>,
     /// The timeline position of the safety violation that involves this operation, if any.
@@ -308,7 +312,7 @@ pub fn operation_details(session: &Session, id: OperationId) -> Option<Operation
     let operation = find_operation(session.branch_operations(), id)?;
     let to = SimTime(operation.called.0.saturating_add(MAX_APPLY_DELAY_US));
     let applied = first_apply_times(session, operation.called, to);
-    let effect = applied.get(&id).filter(|_| operation.call.is_write());
+    let applied_time = applied.get(&id).filter(|_| operation.call.is_write());
     let mut violations = session.branch_violations().iter();
     let conflict =
         violations.find(|violation| conflicting_and_linearized_ops(violation).0.contains(&id));
@@ -320,8 +324,8 @@ pub fn operation_details(session: &Session, id: OperationId) -> Option<Operation
         called: operation.called,
         returned: operation.returned.as_ref().map(|(at, _)| *at),
         response: response_text(operation),
-        unknown: is_indeterminate(operation),
-        applied_at: effect.copied(),
+        is_indeterminate: is_indeterminate(operation),
+        applied_at: applied_time.copied(),
         violation: conflict.map(|violation| evidence_position(&violation.later)),
     })
 }

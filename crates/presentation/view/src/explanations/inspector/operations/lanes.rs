@@ -16,7 +16,7 @@ const MAX_OPERATIONS_DRAWN: usize = 400;
 const MAX_OPERATIONS_SCANNED: usize = 20_000;
 /// The maximum number of old indeterminate writes to draw. These writes failed before the visible time range, but may
 /// still take effect within it.
-const MAX_OLD_UNKNOWN_WRITES: usize = 6;
+const MAX_OLD_INDETERMINATE_WRITES: usize = 6;
 /// The maximum number of rows per lane.
 const MAX_ROWS: usize = 12;
 const MIN_BAR_GAP_PX: f64 = 1.5;
@@ -100,14 +100,14 @@ pub(super) fn build_lanes(
     session: &Session,
     options: &OperationChartOptions,
     plot: &Plot,
-    left_out: &mut usize,
+    omitted: &mut usize,
 ) -> Vec<KeyLane> {
     let mut lanes: BTreeMap<LaneKey, Vec<OperationBar>> = BTreeMap::new();
     let (mut drawn, mut open) = (0, 0);
-    for operation in recent_operations(session, plot.view.to()) {
+    for operation in recent_operations(session, plot.window.to()) {
         let ended = operation.returned.as_ref().map(|(at, _)| *at);
-        let early = ended.is_some_and(|at| at < plot.view.start());
-        if early && !(is_indeterminate(operation) && open < MAX_OLD_UNKNOWN_WRITES) {
+        let early = ended.is_some_and(|at| at < plot.window.start());
+        if early && !(is_indeterminate(operation) && open < MAX_OLD_INDETERMINATE_WRITES) {
             continue;
         }
         let mut keys = accessed_keys(&operation.call);
@@ -117,7 +117,7 @@ pub(super) fn build_lanes(
         }
         open += usize::from(early);
         if drawn == MAX_OPERATIONS_DRAWN {
-            *left_out += 1;
+            *omitted += 1;
             continue;
         }
         drawn += 1;

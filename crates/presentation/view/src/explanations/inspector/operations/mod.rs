@@ -49,7 +49,7 @@ const MAX_KEY_LABEL_CHARS: usize = 40;
 #[derive(Clone, PartialEq, Debug)]
 pub struct OperationChartOptions {
     /// The visible time range.
-    pub view: TimeWindow,
+    pub window: TimeWindow,
     /// The width and height of the chart, in pixels.
     pub size: (f64, f64),
     /// The prefix that a key must have to be shown.
@@ -59,7 +59,7 @@ pub struct OperationChartOptions {
 }
 
 pub fn draw_chart(session: &Session, options: &OperationChartOptions) -> Diagram {
-    let plot = Plot::new(options.view, options.size);
+    let plot = Plot::new(options.window, options.size);
     let mut chart = Diagram {
         playhead: plot.x(session.now()),
         ..Diagram::default()
@@ -99,7 +99,7 @@ pub fn draw_chart(session: &Session, options: &OperationChartOptions) -> Diagram
     chart.height = y + KEY_LANE_GAP;
     // Lines that cross all lanes extend to the bottom of the last lane.
     let (width, height) = options.size;
-    let plot = Plot::new(options.view, (width, height.max(chart.height)));
+    let plot = Plot::new(options.window, (width, height.max(chart.height)));
     let (summary, now) = (session.summary(), session.position());
     chart.axis = plot.axis();
     draw_grid_and_lanes(&mut chart, summary, now.time, &plot, TICK_LABEL_HALF_WIDTH);
@@ -135,9 +135,9 @@ fn shown_members(session: &Session, plot: &Plot) -> Vec<(NodeId, Term)> {
     let mut shown = Vec::new();
     for lane in lanes {
         let intervals = &lane.stretches;
-        let first = intervals.partition_point(|s| s.from.time <= plot.view.start());
+        let first = intervals.partition_point(|s| s.from.time <= plot.window.start());
         let visible = intervals[first.saturating_sub(1)..].iter();
-        let mut visible = visible.take_while(|s| s.from.time <= plot.view.to());
+        let mut visible = visible.take_while(|s| s.from.time <= plot.window.to());
         if lanes.len() <= MAX_MEMBER_ROWS || visible.any(|s| s.standing != MemberStatus::Follower) {
             shown.push((lane.member, term_of(session.world(), lane.member)));
         }
@@ -148,7 +148,7 @@ fn shown_members(session: &Session, plot: &Plot) -> Vec<(NodeId, Term)> {
 /// Marks user actions, such as injected faults, on the time axis. Skips client requests and `etcdctl` commands.
 fn draw_action_markers(chart: &mut Diagram, session: &Session, plot: &Plot, y: f64, names: &Names) {
     let trace = session.branch_trace();
-    for event in trace.between(plot.view.start(), plot.view.to()) {
+    for event in trace.between(plot.window.start(), plot.window.to()) {
         let TraceEventKind::Acted(action) = &event.fact else {
             continue;
         };
@@ -165,7 +165,7 @@ fn draw_action_markers(chart: &mut Diagram, session: &Session, plot: &Plot, y: f
         }
         let point = Point::new(plot.x(event.time), y);
         let marker = Geometry::Text(point.moved(0.0, 4.0), "▾".to_owned());
-        chart.add_shape(ShapeStyle::Mark, marker, None);
+        chart.add_shape(ShapeStyle::MarkerLabel, marker, None);
         let target = HitTarget {
             target: Selectable::Action(event_timeline_position(event)),
             from: point,

@@ -8,14 +8,14 @@ use quorum_sim::SimTime;
 const SIZE: (f64, f64) = (400.0, 300.0);
 
 fn chart_options(session: &Session) -> OperationChartOptions {
-    let view = TimeWindow {
+    let window = TimeWindow {
         from: 900_000,
         span_us: 600_000,
     };
-    let (to, now) = (view.to(), session.now());
+    let (to, now) = (window.to(), session.now());
     assert!(now < to, "{now} is outside the visible time range");
     OperationChartOptions {
-        view,
+        window,
         size: SIZE,
         prefix: String::new(),
         selected: None,
@@ -29,7 +29,10 @@ fn lane_names(chart: &Diagram) -> Vec<&str> {
 
 #[track_caller]
 fn assert_has_label(chart: &Diagram, pred: impl Fn(&str) -> bool) {
-    let mut labels = chart.shapes.iter().filter(|s| s.style == ShapeStyle::Label);
+    let mut labels = chart
+        .shapes
+        .iter()
+        .filter(|s| s.style == ShapeStyle::MessageLabel);
     let found =
         labels.any(|label| matches!(&label.geometry, Geometry::Text(_, text) if pred(text)));
     assert!(found, "{chart:?}");
@@ -128,18 +131,18 @@ fn pending_and_indeterminate_writes_have_open_ended_bars() {
     assert!(!action.unwrap().description.is_empty());
 
     session.advance(12_000_000);
-    options.view = TimeWindow {
+    options.window = TimeWindow {
         from: 900_000,
         span_us: 10_000_000,
     };
     let open_shapes = draw_chart(&session, &options).count(ShapeStyle::Indeterminate);
     assert_eq!(open_shapes, 2, "the bar and the client's timeout marker");
     // The bar is still drawn long after the client timed out.
-    options.view.from = 11_000_000;
-    options.view.span_us = 1_000_000;
+    options.window.from = 11_000_000;
+    options.window.span_us = 1_000_000;
     assert!(draw_chart(&session, &options).count(ShapeStyle::Indeterminate) > 0);
     let page = operation_details(&session, OperationId(1)).unwrap();
-    assert!(page.unknown && page.applied_at.is_none() && page.returned.is_some());
+    assert!(page.is_indeterminate && page.applied_at.is_none() && page.returned.is_some());
 }
 
 #[test]
@@ -161,7 +164,7 @@ fn operations_after_playhead_stay_visible() {
     let (live_read, past_read) = (hit_target(&live, 2), hit_target(&past, 2));
     assert_eq!(live_read.description, past_read.description);
     assert!(past.playhead < live.playhead);
-    assert_eq!(past.count(ShapeStyle::Future), 1);
+    assert_eq!(past.count(ShapeStyle::AfterPlayhead), 1);
 }
 
 #[test]
@@ -179,12 +182,12 @@ fn conflicting_operations_are_highlighted() {
 }
 
 fn wide_options() -> OperationChartOptions {
-    let view = TimeWindow {
+    let window = TimeWindow {
         from: 900_000,
         span_us: 1_500_000,
     };
     OperationChartOptions {
-        view,
+        window,
         size: (1_400.0, 300.0),
         prefix: String::new(),
         selected: None,
@@ -202,7 +205,7 @@ fn number_of_drawn_operations_is_capped() {
         session.advance(5_000);
     }
     let mut options = wide_options();
-    options.view.span_us = 1_000_000;
+    options.window.span_us = 1_000_000;
     let chart = draw_chart(&session, &options);
     assert_eq!(chart.omitted, 200);
     assert!(chart.shapes.len() < 2_000, "{}", chart.shapes.len());

@@ -63,12 +63,12 @@ impl<'a> Context<'a> {
     /// Returns a context whose trace searches go backward from the response to `request`. Keeps the current search
     /// range instead if the request is `None`, has not succeeded, or took `LOOKBACK_US` or longer.
     pub fn until_response_to(&self, request: Option<&Operation>) -> Context<'a> {
-        let answered = request.and_then(|request| match request.returned.as_ref()? {
+        let responded_at = request.and_then(|request| match request.returned.as_ref()? {
             (at, Outcome::Answered(_)) if at.since(request.called) < LOOKBACK_US => Some(*at),
             _ => None,
         });
         Context {
-            latest_time: answered.or(self.latest_time),
+            latest_time: responded_at.or(self.latest_time),
             names: self.names.clone(),
             ..*self
         }
@@ -127,9 +127,9 @@ impl<'a> Context<'a> {
             let events = trace.between(start.time, start.time.after(1));
             let mut in_step = events.filter(|event| event.step == start.step);
             let action = in_step.find_map(|event| as_action(&event.fact))?;
-            let cut_off = others.iter().filter(|to| cuts_link(action, from, **to));
-            let cut_off: Vec<NodeId> = cut_off.copied().collect();
-            (!cut_off.is_empty()).then_some((start, cut_off))
+            let partitioned = others.iter().filter(|to| cuts_link(action, from, **to));
+            let partitioned: Vec<NodeId> = partitioned.copied().collect();
+            (!partitioned.is_empty()).then_some((start, partitioned))
         })
     }
 
@@ -239,14 +239,14 @@ impl Context<'_> {
     pub fn event_reason(&self, event: &TraceEvent) -> Option<Reason> {
         let described = self.names.describe_in_session(self.session, event)?;
         Some(Reason {
-            sentence: described.spans,
+            text: described.spans,
             at: Some(event_timeline_position(event)),
             topic: None,
         })
     }
 
     /// Creates a sentence of an explanation from the i18n message `key`, whose only placeholder is the member's name.
-    pub fn reason_naming(&self, member: NodeId, at: Option<Position>, key: Key) -> Reason {
+    pub fn member_reason(&self, member: NodeId, at: Option<Position>, key: Key) -> Reason {
         new_reason(at, key, &[("member", self.name_span(member))])
     }
 
@@ -257,7 +257,7 @@ impl Context<'_> {
             description: rules::description(rule),
             property: rules::protected_property(rule),
             section: rules::rule_citation(rule),
-            off: off.then(|| rules::consequence_if_off(rule)),
+            consequence_if_disabled: off.then(|| rules::consequence_if_off(rule)),
         })
     }
 }
@@ -265,7 +265,7 @@ impl Context<'_> {
 /// Creates a sentence of an explanation from the i18n message `key` and its placeholder values `args`.
 pub(super) fn new_reason(at: Option<Position>, key: Key, args: &[(&str, TextSpan)]) -> Reason {
     Reason {
-        sentence: tr_spans(key, args),
+        text: tr_spans(key, args),
         at,
         topic: None,
     }
@@ -297,8 +297,8 @@ impl Explanation {
 
     /// Appends a reason, unless the explanation already contains it.
     pub(super) fn add(&mut self, reason: Option<Reason>) -> &mut Self {
-        if let Some(reason) = reason.filter(|reason| !self.chain.contains(reason)) {
-            self.chain.push(reason);
+        if let Some(reason) = reason.filter(|reason| !self.reasons.contains(reason)) {
+            self.reasons.push(reason);
         }
         self
     }
@@ -353,7 +353,7 @@ impl Context<'_> {
         let mut past = lane.stretches.iter().rev();
         let now = past.find(|interval| interval.from.step <= self.world.steps())?;
         let is_known = now.standing == MemberStatus::Paused;
-        is_known.then(|| self.reason_naming(id, Some(now.from), key!("why.paused")))
+        is_known.then(|| self.member_reason(id, Some(now.from), key!("why.paused")))
     }
 
     /// Returns a reason saying that the member can't send messages until its disk write completes, if that is the case.
@@ -364,7 +364,7 @@ impl Context<'_> {
         let write = self.find_recent_event(
             &|kind| matches!(kind, TraceEventKind::Wrote { member, .. } if *member == id),
         );
-        Some(self.reason_naming(
+        Some(self.member_reason(
             id,
             write.map(event_timeline_position),
             key!("why.awaits-disk"),
@@ -379,7 +379,7 @@ impl Context<'_> {
         let stall = self.find_recent_event(
             &|kind| matches!(as_action(kind), Some(Action::StallDisk { member }) if *member == id),
         );
-        Some(self.reason_naming(id, stall.map(event_timeline_position), key!("why.stalled")))
+        Some(self.member_reason(id, stall.map(event_timeline_position), key!("why.stalled")))
     }
 }
 

@@ -30,10 +30,13 @@ impl Explanation {
         if had.len() >= needed {
             return;
         }
-        if let Some((at, cut_off)) = ctx.find_partition(leader, &lacked, proposed..=until) {
+        if let Some((at, partitioned)) = ctx.find_partition(leader, &lacked, proposed..=until) {
             let args = [
                 ("leader", ctx.name_span(leader)),
-                ("members", text_span(ctx.names.comma_separated(&cut_off))),
+                (
+                    "members",
+                    text_span(ctx.names.comma_separated(&partitioned)),
+                ),
             ];
             self.add_text(Some(at), key!("why.entry.partitioned"), &args);
         }

@@ -25,7 +25,7 @@ pub(super) fn question_only_explanation(ctx: &Context, index: Index, term: Term)
     if is_committed(ctx, index, term) {
         Explanation::new(OutcomeTone::Good, key!("why.entry.committed?"), &args)
     } else if any_member_has(ctx, index, term) {
-        Explanation::new(OutcomeTone::Open, key!("why.entry.open?"), &args)
+        Explanation::new(OutcomeTone::Pending, key!("why.entry.open?"), &args)
     } else {
         Explanation::new(OutcomeTone::Bad, key!("why.entry.gone?"), &args)
     }
@@ -33,14 +33,14 @@ pub(super) fn question_only_explanation(ctx: &Context, index: Index, term: Term)
 
 pub(super) fn explain(ctx: &Context, index: Index, term: Term) -> Explanation {
     let history = build_history(ctx, index, term);
-    let mut why = question_only_explanation(ctx, index, term);
-    why.explain_proposal(ctx, &history);
-    match why.tone {
-        OutcomeTone::Good => why.explain_committed(ctx, &history),
-        OutcomeTone::Bad => why.explain_discarded(ctx, &history),
-        OutcomeTone::Open => why.explain_uncommitted(ctx, &history),
+    let mut explanation = question_only_explanation(ctx, index, term);
+    explanation.explain_proposal(ctx, &history);
+    match explanation.tone {
+        OutcomeTone::Good => explanation.explain_committed(ctx, &history),
+        OutcomeTone::Bad => explanation.explain_discarded(ctx, &history),
+        OutcomeTone::Pending => explanation.explain_uncommitted(ctx, &history),
     }
-    why
+    explanation
 }
 
 impl Explanation {
@@ -174,7 +174,7 @@ impl Explanation {
         self.explain_final_outcome(ctx, history);
         let Some(node) = members::leader_node(ctx.world) else {
             self.add_text(None, key!("why.entry.no-leader"), &[]);
-            self.chain.extend(leader::explain(ctx).chain);
+            self.reasons.extend(leader::explain(ctx).reasons);
             return;
         };
         let leader_copy = history.copy_on_member(node.id());
@@ -247,8 +247,8 @@ impl Explanation {
         let elected = election_event(ctx, leader).map(event_timeline_position);
         self.add_text(elected, key!("why.entry.leader-lacks"), &args);
         for copy in history.copies.iter().filter(|copy| copy.state.is_present()) {
-            self.chain
-                .push(ctx.reason_naming(copy.member, None, key!("why.entry.will-drop")));
+            self.reasons
+                .push(ctx.member_reason(copy.member, None, key!("why.entry.will-drop")));
             self.add(ctx.unreachable_reason(leader.id(), copy.member));
         }
     }

@@ -132,7 +132,7 @@ pub(super) fn any_member_has(ctx: &Context, index: Index, term: Term) -> bool {
 
 fn copy_state(ctx: &Context, member: &Member, index: Index, term: Term) -> CopyState {
     // A snapshot doesn't record the terms of the entries it covers, so ask the run summary.
-    let is_gone = || {
+    let is_lost = || {
         let (summary, now) = (ctx.session.summary(), ctx.session.position());
         let outcome = || summary.entry_outcome((index, term), now, now);
         term > Term(0) && matches!(outcome(), EntryOutcome::Gone(_))
@@ -141,7 +141,7 @@ fn copy_state(ctx: &Context, member: &Member, index: Index, term: Term) -> CopyS
         Some(held) if held.term != term => CopyState::Other(held.term),
         Some(_) if index <= persisted_index(member) => CopyState::Persisted,
         Some(_) => CopyState::Unsynced,
-        None if index <= last_index(member) && !is_gone() => CopyState::Snapshot,
+        None if index <= last_index(member) && !is_lost() => CopyState::Snapshot,
         None => CopyState::Missing,
     }
 }

@@ -29,13 +29,13 @@ pub(super) fn question_only_explanation(ctx: &Context) -> Explanation {
             let name = [("member", ctx.name_span(leader.id()))];
             Explanation::new(OutcomeTone::Good, key!("why.leader.leads?"), &name)
         }
-        None => Explanation::new(OutcomeTone::Open, key!("why.leader.none?"), &[]),
+        None => Explanation::new(OutcomeTone::Pending, key!("why.leader.none?"), &[]),
     }
 }
 
 fn explain_election(ctx: &Context, leader: &Node) -> Explanation {
     let (id, term) = (leader.id(), leader.term());
-    let mut why = question_only_explanation(ctx);
+    let mut explanation = question_only_explanation(ctx);
     // The election may have been long ago, so the search starts at its marker.
     let elected = ctx.last_marker_position(&|kind| *kind == MarkerKind::Elected(id, term));
     let ctx = &ctx.with_latest_time(elected.unwrap_or(ctx.session.position()));
@@ -51,25 +51,25 @@ fn explain_election(ctx: &Context, leader: &Node) -> Explanation {
     };
     let election = ctx.events_since_last_match(&campaign, &votes);
     let first = election.first();
-    why.add(first.and_then(|first| old_leader_disk_reason(ctx, first)));
+    explanation.add(first.and_then(|first| old_leader_disk_reason(ctx, first)));
     let start = first.filter(|first| campaign(&first.fact));
-    why.add(start.and_then(|start| first_timeout_reason(ctx, id, start)));
+    explanation.add(start.and_then(|start| first_timeout_reason(ctx, id, start)));
     for event in &election {
-        why.add_event(ctx, Some(event));
+        explanation.add_event(ctx, Some(event));
         if start == Some(event) {
             let args = [
                 ("member", ctx.name_span(id)),
                 ("needed", text_span(majority(voters(ctx.world).len()))),
             ];
-            why.add_text(
+            explanation.add_text(
                 Some(event_timeline_position(event)),
                 key!("why.leader.own-vote"),
                 &args,
             );
         }
     }
-    why.rule = ctx.rule_view(Rule::MajorityQuorum);
-    why
+    explanation.rule = ctx.rule_view(Rule::MajorityQuorum);
+    explanation
 }
 
 /// Explains that member `id` campaigned because its election timer fired first. Returns `None` if the campaign had
@@ -91,7 +91,7 @@ fn first_timeout_reason(ctx: &Context, id: NodeId, campaign: &TraceEvent) -> Opt
         ("to", text_span(raft.election_timeout_max)),
     ];
     let at = Some(event_timeline_position(timeout));
-    let key = if is_chosen_timeout(ctx, id, timeout) {
+    let key = if is_scripted_timeout(ctx, id, timeout) {
         key!("why.leader.chosen-timer")
     } else {
         key!("why.leader.first-timer")
@@ -100,7 +100,7 @@ fn first_timeout_reason(ctx: &Context, id: NodeId, campaign: &TraceEvent) -> Opt
 }
 
 /// Returns whether a script has chosen the timeout with which the timer of member `id` expired in the event `timeout`.
-fn is_chosen_timeout(ctx: &Context, id: NodeId, timeout: &TraceEvent) -> bool {
+fn is_scripted_timeout(ctx: &Context, id: NodeId, timeout: &TraceEvent) -> bool {
     let events = ctx.events_rev().take(MAX_SCAN_EVENTS);
     let mut before = events.skip_while(|event| event.step >= timeout.step);
     let chosen = before.find_map(|event| match as_action(&event.fact)? {
@@ -129,7 +129,7 @@ fn old_leader_disk_reason(ctx: &Context, campaign: &TraceEvent) -> Option<Reason
     let heartbeat_us = raft.heartbeat_interval * TICK_US;
     let is_long = |start: &Position| campaign.time.since(start.time) >= heartbeat_us;
     let start = start.filter(is_long)?;
-    Some(ctx.reason_naming(leader, Some(start), key!("why.leader.silent")))
+    Some(ctx.member_reason(leader, Some(start), key!("why.leader.silent")))
 }
 
 /// Returns the member, its new role and its term if the trace event is a role change.
@@ -144,16 +144,16 @@ pub(super) fn as_role_change(kind: &TraceEventKind) -> Option<(NodeId, Role, Ter
 }
 
 fn explain_no_leader(ctx: &Context) -> Explanation {
-    let mut why = question_only_explanation(ctx);
-    why.explain_last_leader(ctx);
-    if why.explain_if_no_quorum(ctx) {
-        return why;
+    let mut explanation = question_only_explanation(ctx);
+    explanation.explain_last_leader(ctx);
+    if explanation.explain_if_no_quorum(ctx) {
+        return explanation;
     }
     match highest_term_candidate(ctx.world) {
-        Some(candidate) => why.explain_missing_votes(ctx, candidate),
-        None => why.explain_election_timers(ctx),
+        Some(candidate) => explanation.explain_missing_votes(ctx, candidate),
+        None => explanation.explain_election_timers(ctx),
     }
-    why
+    explanation
 }
 
 impl Explanation {
@@ -249,8 +249,8 @@ impl Explanation {
                 term,
                 pre,
             };
-            let refused = find_vote_refusal(ctx, (id, voter), term, pre);
-            if let Some((event, reason)) = refused {
+            let refusal = find_vote_refusal(ctx, (id, voter), term, pre);
+            if let Some((event, reason)) = refusal {
                 if let VoteRefusal::LogBehind { .. } = reason {
                     self.rule = ctx.rule_view(Rule::UpToDateLog);
                 }
@@ -265,8 +265,8 @@ impl Explanation {
                     ("voter", ctx.name_span(voter)),
                     ("member", ctx.name_span(id)),
                 ];
-                let silence = new_reason(None, key!("why.leader.no-answer"), &args);
-                self.add(Some(silence.with_topic(vote)));
+                let no_response = new_reason(None, key!("why.leader.no-answer"), &args);
+                self.add(Some(no_response.with_topic(vote)));
             }
         }
     }

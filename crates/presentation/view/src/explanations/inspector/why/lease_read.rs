@@ -134,8 +134,8 @@ fn lease_interval(ctx: &Context, leader: NodeId, event: &TraceEvent) -> Option<(
     };
     let sent = before().find(is_heartbeat)?.time;
     let lease_us = ctx.world.options().raft.lease_ticks() * TICK_US;
-    let lasts_us = lease_us * u64::from(PPM) / clock_speed_ppm(ctx, leader, sent);
-    Some((sent, sent.after(lasts_us)))
+    let duration_us = lease_us * u64::from(PPM) / clock_speed_ppm(ctx, leader, sent);
+    Some((sent, sent.after(duration_us)))
 }
 
 /// Returns a reason for each voter whose clock ran faster than the leader's by more than the allowed drift.

@@ -23,7 +23,7 @@ pub(super) fn explain(ctx: &Context, flight: FlightId) -> Explanation {
     let sent = fate.send_event.map(|sent| &sent.fact);
     let message = sent.and_then(|sent| Some((event_endpoints(sent)?, event_packet(sent)?)));
     let Some(((from, to), (_, packet))) = message else {
-        return Explanation::new(OutcomeTone::Open, key!("why.message.none"), &[]);
+        return Explanation::new(OutcomeTone::Pending, key!("why.message.none"), &[]);
     };
     let label = ctx.names.packet_label(packet).label;
     let args = [
@@ -31,30 +31,33 @@ pub(super) fn explain(ctx: &Context, flight: FlightId) -> Explanation {
         ("from", address_span(ctx, from)),
         ("to", address_span(ctx, to)),
     ];
-    let mut why = Explanation::new(OutcomeTone::Open, key!("why.message?"), &args);
-    why.add_event(ctx, fate.send_event);
-    why.add_message_fate(ctx, fate);
-    why.chain.iter_mut().for_each(|reason| reason.topic = None);
-    if let Some(sent) = why.chain.first_mut() {
+    let mut explanation = Explanation::new(OutcomeTone::Pending, key!("why.message?"), &args);
+    explanation.add_event(ctx, fate.send_event);
+    explanation.add_message_fate(ctx, fate);
+    explanation
+        .reasons
+        .iter_mut()
+        .for_each(|reason| reason.topic = None);
+    if let Some(sent) = explanation.reasons.first_mut() {
         sent.topic = packet_topic(packet);
     }
     match fate.last_event.map(|end| (end, &end.fact)) {
         Some((end, TraceEventKind::Delivered { .. })) => {
-            why.tone = OutcomeTone::Good;
-            why.explain_effects(ctx, end);
+            explanation.tone = OutcomeTone::Good;
+            explanation.explain_effects(ctx, end);
         }
         Some((_, TraceEventKind::Lost { reason, .. })) => {
-            why.tone = OutcomeTone::Bad;
+            explanation.tone = OutcomeTone::Bad;
             let is_blocked = matches!(reason, LossReason::Cut | LossReason::ReceiverCrashed);
             if let (Address::Member(from), Address::Member(to), true) = (from, to, is_blocked) {
-                why.add(ctx.unreachable_reason(from, to));
+                explanation.add(ctx.unreachable_reason(from, to));
             }
         }
         _ => {}
     }
-    why.rule =
+    explanation.rule =
         raft_envelope(packet).and_then(|envelope| ctx.rule_view(related_rule(&envelope.message)));
-    why
+    explanation
 }
 
 fn address_span(ctx: &Context, address: Address) -> TextSpan {

@@ -64,7 +64,7 @@ pub struct Explanation {
     pub question: Vec<TextSpan>,
     pub tone: OutcomeTone,
     /// The reasons in causal order, each leading to the next.
-    pub chain: Vec<Reason>,
+    pub reasons: Vec<Reason>,
     /// The Raft rule or safety property that underlies the explanation, if any.
     pub rule: Option<RuleView>,
 }
@@ -75,7 +75,7 @@ pub enum OutcomeTone {
     /// A success, such as a committed entry or a granted vote.
     Good,
     /// A pending or unknown outcome.
-    Open,
+    Pending,
     /// A failure, such as a rejected vote, a lost message or a safety violation.
     Bad,
 }
@@ -83,7 +83,7 @@ pub enum OutcomeTone {
 /// One link in the causal chain of a *Why?* explanation.
 #[derive(Clone, PartialEq, Debug)]
 pub struct Reason {
-    pub sentence: Vec<TextSpan>,
+    pub text: Vec<TextSpan>,
     /// The timeline position of the event described, or `None` if the sentence isn't about a particular event.
     pub at: Option<Position>,
     /// A follow-up question that the user can open from this reason.
@@ -101,7 +101,7 @@ pub struct RuleView {
     pub section: &'static str,
     /// If the rule is switched off in this simulation, a description of what can go wrong as a result. Otherwise
     /// `None`.
-    pub off: Option<&'static str>,
+    pub consequence_if_disabled: Option<&'static str>,
 }
 
 /// Answers a *Why?* question about the state at the playhead.
@@ -129,7 +129,7 @@ impl Explanation {
         Explanation {
             question: tr_spans(question, args),
             tone,
-            chain: Vec::new(),
+            reasons: Vec::new(),
             rule: None,
         }
     }
@@ -141,7 +141,7 @@ impl RuleView {
             description: rules::property_description(property),
             property: rules::translate_property_name(property.name()),
             section: rules::property_citation(property),
-            off: None,
+            consequence_if_disabled: None,
         })
     }
 }

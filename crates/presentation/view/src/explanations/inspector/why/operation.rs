@@ -36,16 +36,18 @@ fn question_for_outcome(ctx: &Context, operation: &Operation, is_stale: bool) ->
     let command = [("command", TextSpan::Code(format_call(&operation.call)))];
     let (key, tone) = match outcome {
         None if is_lost(ctx, operation) => (key!("why.operation.lost?"), OutcomeTone::Bad),
-        None => (key!("why.operation.waits?"), OutcomeTone::Open),
-        Some(Outcome::Answered(_)) if is_stale => (key!("why.operation.old?"), OutcomeTone::Open),
+        None => (key!("why.operation.waits?"), OutcomeTone::Pending),
+        Some(Outcome::Answered(_)) if is_stale => {
+            (key!("why.operation.old?"), OutcomeTone::Pending)
+        }
         Some(Outcome::Answered(_)) => (key!("why.operation.done?"), OutcomeTone::Good),
         Some(Outcome::Failed(_)) if is_retried(ctx.session, operation) => {
-            (key!("why.operation.retried?"), OutcomeTone::Open)
+            (key!("why.operation.retried?"), OutcomeTone::Pending)
         }
         Some(Outcome::Failed(error)) if error.is_definite_failure() => {
             (key!("why.operation.failed?"), OutcomeTone::Bad)
         }
-        Some(Outcome::Failed(_)) => (key!("why.operation.failed?"), OutcomeTone::Open),
+        Some(Outcome::Failed(_)) => (key!("why.operation.failed?"), OutcomeTone::Pending),
     };
     Explanation::new(tone, key, &command)
 }
@@ -55,7 +57,7 @@ fn question_for_outcome(ctx: &Context, operation: &Operation, is_stale: bool) ->
 pub(super) fn question_only_explanation(ctx: &Context, id: OperationId) -> Explanation {
     match find_operation(ctx.session.operations(), id) {
         Some(operation) => question_for_outcome(ctx, operation, is_known_stale(ctx, operation)),
-        None => Explanation::new(OutcomeTone::Open, key!("why.operation.none"), &[]),
+        None => Explanation::new(OutcomeTone::Pending, key!("why.operation.none"), &[]),
     }
 }
 
@@ -85,53 +87,56 @@ pub(super) fn explain(ctx: &Context, id: OperationId) -> Explanation {
     let outcome = operation.returned.as_ref().map(|(_, outcome)| outcome);
     let history = entry_history_for_write(ctx, id);
     let stale = explain_stale_read(ctx, operation, &events);
-    let mut why = question_for_outcome(ctx, operation, stale.is_some());
+    let mut explanation = question_for_outcome(ctx, operation, stale.is_some());
     if let Some(stale) = &stale {
-        why.chain.extend(stale.prior_reasons.iter().cloned());
+        explanation
+            .reasons
+            .extend(stale.prior_reasons.iter().cloned());
     }
     let find =
         |pred: fn(&TraceEventKind) -> bool| events.iter().copied().find(|event| pred(&event.fact));
     let called = find(|kind| matches!(kind, TraceEventKind::Called { .. }));
     let held = find(|kind| matches!(kind, TraceEventKind::Held { .. }));
     let returned = find(|kind| matches!(kind, TraceEventKind::Returned { .. }));
-    why.add_event(ctx, called);
+    explanation.add_event(ctx, called);
     let arrived =
-        why.explain_unless_delivered(ctx, &events, |p| matches!(p, Packet::Request { .. }));
-    why.add_event(ctx, held);
+        explanation.explain_unless_delivered(ctx, &events, |p| matches!(p, Packet::Request { .. }));
+    explanation.add_event(ctx, held);
     if let Some((at, rejection)) = Rejection::of(ctx.session, operation) {
         // All sentences describe the same check, so only the first links to it.
         let mut at = Some(at);
-        why.chain
-            .extend(rejection.sentences().into_iter().map(|sentence| Reason {
-                sentence,
+        explanation
+            .reasons
+            .extend(rejection.sentences().into_iter().map(|text| Reason {
+                text,
                 at: at.take(),
                 topic: None,
             }));
     } else if let Some(stale) = stale {
-        why.chain.extend(stale.read_reasons);
-        why.rule = stale.rule.and_then(|rule| ctx.rule_view(rule));
+        explanation.reasons.extend(stale.read_reasons);
+        explanation.rule = stale.rule.and_then(|rule| ctx.rule_view(rule));
     } else if arrived {
         if operation.call.is_write() {
-            why.explain_write(ctx, operation, &events, history.as_ref())
+            explanation.explain_write(ctx, operation, &events, history.as_ref())
         } else {
-            why.explain_read(ctx, operation)
+            explanation.explain_read(ctx, operation)
         }
     }
-    why.explain_unless_delivered(ctx, &events, |p| matches!(p, Packet::Response { .. }));
+    explanation.explain_unless_delivered(ctx, &events, |p| matches!(p, Packet::Response { .. }));
     if let Some(time) = ctx.world.next_retry_time(id) {
         let member = ctx.name_span(operation.member);
         let args = [("member", member), ("time", text_span(time))];
-        why.add_text(None, key!("why.operation.again"), &args);
+        explanation.add_text(None, key!("why.operation.again"), &args);
     }
-    why.add_event(ctx, returned);
+    explanation.add_event(ctx, returned);
     if is_retried(ctx.session, operation) {
-        why.explain_retry_outcome(ctx, operation);
+        explanation.explain_retry_outcome(ctx, operation);
     } else if let Some(Outcome::Failed(error)) = outcome {
-        why.explain_failure(ctx, operation, *error, &events);
+        explanation.explain_failure(ctx, operation, *error, &events);
     } else if let Some(history) = &history {
-        why.explain_lost_write(ctx, operation, history);
+        explanation.explain_lost_write(ctx, operation, history);
     }
-    why
+    explanation
 }
 
 /// Returns whether an operation is a write that can no longer commit.
@@ -151,14 +156,14 @@ fn is_serializable(operation: &Operation) -> bool {
 /// Returns the trace events that concern a client operation, oldest first.
 fn operation_events<'a>(ctx: &Context<'a>, id: OperationId) -> Vec<&'a TraceEvent> {
     let called = |kind: &TraceEventKind| matches!(kind, TraceEventKind::Called { operation, .. } if *operation == id);
-    let about = |kind: &TraceEventKind| match kind {
+    let concerns_operation = |kind: &TraceEventKind| match kind {
         TraceEventKind::Held { operation, .. } | TraceEventKind::Returned { operation, .. } => {
             *operation == id
         }
         TraceEventKind::Applied { operation, .. } => *operation == Some(id),
         kind => event_packet(kind).is_some_and(|(_, packet)| carries_operation(packet, id)),
     };
-    ctx.events_since_last_match(&called, &about)
+    ctx.events_since_last_match(&called, &concerns_operation)
 }
 
 /// Finds the last message in `events` whose packet matches `pred`, and returns its delivery status.
@@ -240,8 +245,8 @@ impl Explanation {
             } else {
                 key!("why.operation.not-applied")
             };
-            let reason = ctx.reason_naming(operation.member, applied, key);
-            self.chain.push(reason);
+            let reason = ctx.member_reason(operation.member, applied, key);
+            self.reasons.push(reason);
             if applied.is_none() {
                 self.add(ctx.down_reason(operation.member));
                 self.add(ctx.disk_wait_reason(operation.member));
@@ -266,7 +271,7 @@ impl Explanation {
         self.add(ctx.disk_wait_reason(operation.member));
         let no_leader = node.is_some_and(|server| server.node().leader().is_none());
         if operation.returned.is_none() && no_leader && !is_lost(ctx, operation) {
-            self.chain.extend(leader::explain(ctx).chain);
+            self.reasons.extend(leader::explain(ctx).reasons);
         }
     }
 
@@ -279,17 +284,17 @@ impl Explanation {
         copy: Option<&EntryCopy>,
     ) {
         let times = copy.and_then(|copy| Some((copy.member, copy.received?, copy.persisted?)));
-        let (Some((_, proposed)), Some((member, received, stored))) = (history.proposed, times)
+        let (Some((_, proposed)), Some((member, received, persisted))) = (history.proposed, times)
         else {
             return;
         };
-        let took = stored.time.since(received.time);
-        if 2 * took > stored.time.since(proposed.time) && took >= SLOW_DISK_US {
+        let duration_us = persisted.time.since(received.time);
+        if 2 * duration_us > persisted.time.since(proposed.time) && duration_us >= SLOW_DISK_US {
             let args = [
                 ("member", ctx.name_span(member)),
-                ("time", text_span(format_duration(took))),
+                ("time", text_span(format_duration(duration_us))),
             ];
-            self.add_text(Some(stored), key!("why.operation.disk"), &args);
+            self.add_text(Some(persisted), key!("why.operation.disk"), &args);
         }
     }
 
@@ -311,8 +316,8 @@ impl Explanation {
     /// Explains a read: a serializable read is served locally, and a linearizable one waits for a quorum.
     fn explain_read(&mut self, ctx: &Context, operation: &Operation) {
         if is_serializable(operation) {
-            let local = ctx.reason_naming(operation.member, None, key!("why.operation.local"));
-            return self.chain.push(local);
+            let local = ctx.member_reason(operation.member, None, key!("why.operation.local"));
+            return self.reasons.push(local);
         }
         self.rule = ctx.rule_view(Rule::ReadFreshRound);
         if operation.returned.is_some() {
@@ -321,7 +326,7 @@ impl Explanation {
         self.add(ctx.down_reason(operation.member));
         self.add(ctx.paused_reason(operation.member));
         let Some(leader) = leader_node(ctx.world) else {
-            self.chain.extend(leader::explain(ctx).chain);
+            self.reasons.extend(leader::explain(ctx).reasons);
             return;
         };
         self.add(ctx.unreachable_reason(operation.member, leader.id()));
@@ -390,7 +395,7 @@ impl Explanation {
         let called = events.find(
             |event| matches!(event.fact, TraceEventKind::Called { operation, .. } if operation == last.id),
         );
-        let retry = ctx.reason_naming(last.member, called.map(event_timeline_position), key);
+        let retry = ctx.member_reason(last.member, called.map(event_timeline_position), key);
         self.add(Some(retry.with_topic(Topic::Operation(last.id))));
     }
 
@@ -510,12 +515,12 @@ fn explain_stale_read(
     if let Some(cut) = cut.filter(|cut| cut.step < called) {
         before.extend(ctx.event_reason(cut));
     }
-    let answered = events.iter().find(|event| {
+    let response_sent = events.iter().find(|event| {
         matches!(&event.fact, TraceEventKind::Sent { packet, .. }
             if matches!(**packet, Packet::Response { .. }))
     });
-    let answered = answered.map(|event| event_timeline_position(event));
-    let scoped = answered.map(|at| ctx.with_latest_time(at));
+    let response_sent = response_sent.map(|event| event_timeline_position(event));
+    let scoped = response_sent.map(|at| ctx.with_latest_time(at));
     let lease = scoped.and_then(|scoped| lease_read::explain(&scoped, operation, called));
     if let Some(lease) = &lease {
         before.extend(lease.prior_reasons.iter().cloned());
@@ -547,7 +552,11 @@ fn explain_stale_read(
             (vec![reason], Some(Rule::ReadFreshRound))
         }
     };
-    during.push(new_reason(answered, key!("why.operation.behind"), &args));
+    during.push(new_reason(
+        response_sent,
+        key!("why.operation.behind"),
+        &args,
+    ));
     Some(StaleReadReasons {
         prior_reasons: before,
         read_reasons: during,
@@ -560,14 +569,16 @@ fn explain_stale_read(
 fn find_newer_revision(
     ctx: &Context,
     step: u64,
-    than: Revision,
+    baseline_revision: Revision,
 ) -> Option<(Position, NodeId, Revision)> {
     let before = ctx.events_rev().filter(|event| event.step < step);
     let mut before = before.take(MAX_SCAN_EVENTS);
     before.find_map(|event| match event.fact {
         TraceEventKind::Applied {
             member, revision, ..
-        } if revision > than => Some((event_timeline_position(event), member, revision)),
+        } if revision > baseline_revision => {
+            Some((event_timeline_position(event), member, revision))
+        }
         _ => None,
     })
 }

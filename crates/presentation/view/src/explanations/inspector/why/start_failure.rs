@@ -19,8 +19,8 @@ pub(super) fn question_only_explanation(ctx: &Context, member: NodeId) -> Explan
 pub(super) fn explain(ctx: &Context, member: NodeId) -> Explanation {
     let args = [("member", ctx.name_span(member))];
     let node = ctx.world.member(member);
-    let mut why = question_only_explanation(ctx, member);
-    let damaged = ctx.find_recent_event(&|kind| match as_action(kind) {
+    let mut explanation = question_only_explanation(ctx, member);
+    let corruption = ctx.find_recent_event(&|kind| match as_action(kind) {
         Some(
             Action::DamageDisk { member: id, .. }
             | Action::TearWrite { member: id }
@@ -28,15 +28,20 @@ pub(super) fn explain(ctx: &Context, member: NodeId) -> Explanation {
         ) => *id == member,
         _ => false,
     });
-    why.add_event(ctx, damaged);
-    why.add(ctx.down_reason(member));
-    why.chain.iter_mut().for_each(|reason| reason.topic = None);
+    explanation.add_event(ctx, corruption);
+    explanation.add(ctx.down_reason(member));
+    explanation
+        .reasons
+        .iter_mut()
+        .for_each(|reason| reason.topic = None);
     if let Some(failure) = node.and_then(|node| node.failure()) {
         let error = [("error", TextSpan::Code(failure.to_owned()))];
-        why.add_text(None, key!("why.start.error"), &error);
+        explanation.add_text(None, key!("why.start.error"), &error);
     }
     if node.is_some_and(|node| node.was_removed()) {
-        return why.add_text(None, key!("why.start.removed"), &args).clone();
+        return explanation
+            .add_text(None, key!("why.start.removed"), &args)
+            .clone();
     }
     let error = node.and_then(|node| node.failure()).unwrap_or_default();
     let key = if node.is_some_and(|node| node.read_disk().is_err()) {
@@ -45,13 +50,13 @@ pub(super) fn explain(ctx: &Context, member: NodeId) -> Explanation {
         key!("why.start.lost")
     } else {
         // For any other cause, such as a wrong flag, the error message is all that is known.
-        return why;
+        return explanation;
     };
-    why.add_text(None, key, &args);
+    explanation.add_text(None, key, &args);
     let is_failure = |kind: &TraceEventKind| matches!(kind, TraceEventKind::FailedToStart { member: id, .. } if *id == member);
     if ctx.find_recent_event(&is_failure).is_none() {
-        why.tone = OutcomeTone::Good;
+        explanation.tone = OutcomeTone::Good;
     }
-    why.rule = ctx.rule_view(Rule::DurableVote);
-    why
+    explanation.rule = ctx.rule_view(Rule::DurableVote);
+    explanation
 }

@@ -38,7 +38,7 @@ pub fn suggest_questions(session: &Session) -> Vec<SuggestedQuestion> {
 
 /// Returns the text of a topic's *Why?* question. The costly answer isn't built until the user selects the question.
 fn question_text(ctx: &Context, topic: Topic) -> Vec<TextSpan> {
-    let why = match topic {
+    let explanation = match topic {
         Topic::Entry(index, term) => entry::question_only_explanation(ctx, index, term),
         Topic::Message(flight) => message::explain(ctx, flight),
         Topic::Vote {
@@ -52,7 +52,7 @@ fn question_text(ctx: &Context, topic: Topic) -> Vec<TextSpan> {
         Topic::Start(member) => start_failure::question_only_explanation(ctx, member),
         Topic::Violation(step) => violation::question_only_explanation(ctx, step),
     };
-    why.question
+    explanation.question
 }
 
 /// Returns the topic for the latest safety violation, if any.

@@ -47,9 +47,9 @@ pub(super) fn question_only_explanation(ctx: &Context, step: u64) -> Explanation
 }
 
 pub(super) fn explain(ctx: &Context, step: u64) -> Explanation {
-    let mut why = question_only_explanation(ctx, step);
+    let mut explanation = question_only_explanation(ctx, step);
     let Some(violation) = violation_at_step(ctx, step) else {
-        return why;
+        return explanation;
     };
     let evidence = evidence_views(ctx.session, &violation);
     let lease = explain_lease_read(
@@ -60,35 +60,35 @@ pub(super) fn explain(ctx: &Context, step: u64) -> Explanation {
         .map(|lease| (lease.prior_reasons, lease.read_reasons))
         .unwrap_or_default();
     let claims = evidence.into_iter().map(|evidence| {
-        let claim = [("claim", text_span(evidence.claim))];
+        let claim = [("claim", text_span(evidence.description))];
         new_reason(Some(evidence.at), key!("why.violation.claim"), &claim)
     });
     let mut claims: Vec<Reason> = claims.collect();
     let last = claims.pop();
     let before = before.into_iter().chain(claims);
-    why.chain.extend(before.chain(relied).chain(last));
+    explanation.reasons.extend(before.chain(relied).chain(last));
     for rule in ctx.session.options().raft.rules.switched_off() {
         let args = [
             ("rule", text_span(rules::description(rule))),
             ("without", text_span(rules::consequence_if_off(rule))),
         ];
-        why.add_text(None, key!("why.violation.rule-off"), &args);
+        explanation.add_text(None, key!("why.violation.rule-off"), &args);
     }
     let wiped =
         ctx.find_recent_event(&|kind| matches!(as_action(kind), Some(Action::WipeDisk { .. })));
-    why.add_event(ctx, wiped);
+    explanation.add_event(ctx, wiped);
     if wiped.is_some() {
-        why.add_text(None, key!("why.violation.wiped"), &[]);
+        explanation.add_text(None, key!("why.violation.wiped"), &[]);
     }
     let replaced = ctx.find_recent_event(&|kind| match as_action(kind) {
         Some(Action::Data { .. }) => true,
         Some(Action::Launch { launch, .. }) => launch.force_new_cluster,
         _ => false,
     });
-    why.add_event(ctx, replaced);
+    explanation.add_event(ctx, replaced);
     if replaced.is_some() || ctx.session.checker().discarding_recovery().is_some() {
-        why.add_text(None, key!("why.violation.data"), &[]);
+        explanation.add_text(None, key!("why.violation.data"), &[]);
     }
-    why.rule = RuleView::for_property(violation.property);
-    why
+    explanation.rule = RuleView::for_property(violation.property);
+    explanation
 }

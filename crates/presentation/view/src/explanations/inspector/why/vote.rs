@@ -32,7 +32,7 @@ pub(super) fn question_only_explanation(
         _ => key!("why.vote.missing?"),
     };
     let args = vote_placeholder_args(ctx, (candidate, voter), term);
-    Explanation::new(OutcomeTone::Open, key, &args)
+    Explanation::new(OutcomeTone::Pending, key, &args)
 }
 
 fn vote_placeholder_args(
@@ -54,46 +54,46 @@ pub(super) fn explain(
     pre: bool,
 ) -> Explanation {
     let args = vote_placeholder_args(ctx, (candidate, voter), term);
-    let refused = find_vote_refusal(ctx, (candidate, voter), term, pre);
+    let refusal = find_vote_refusal(ctx, (candidate, voter), term, pre);
     let granted = ctx.find_recent_event(&|kind| {
         matches!(kind, TraceEventKind::Learned {
             member,
             event: Event::VoteGranted { candidate: to, term: for_term, pre: only_pre },
         } if (*member, *to, *for_term, *only_pre) == (voter, candidate, term, pre))
     });
-    let key = match (&refused, &granted, pre) {
+    let key = match (&refusal, &granted, pre) {
         (Some(_), _, false) => key!("why.vote.refused?"),
         (Some(_), _, true) => key!("why.vote.pre-refused?"),
         (None, Some(_), false) => key!("why.vote.granted?"),
         (None, Some(_), true) => key!("why.vote.pre-granted?"),
         (None, None, _) => key!("why.vote.missing?"),
     };
-    let mut why = Explanation::new(OutcomeTone::Open, key, &args);
+    let mut explanation = Explanation::new(OutcomeTone::Pending, key, &args);
     let request = vote_message_fate(ctx, candidate, voter, term, (true, pre));
-    why.add_event(ctx, request.send_event);
-    why.add_candidate_log_end(ctx, request);
-    if let Some((event, reason)) = refused {
-        why.tone = OutcomeTone::Bad;
-        why.explain_refusal(ctx, (candidate, voter), event, reason);
-        return why.add_event(ctx, Some(event)).clone();
+    explanation.add_event(ctx, request.send_event);
+    explanation.add_candidate_log_end(ctx, request);
+    if let Some((event, reason)) = refusal {
+        explanation.tone = OutcomeTone::Bad;
+        explanation.explain_refusal(ctx, (candidate, voter), event, reason);
+        return explanation.add_event(ctx, Some(event)).clone();
     }
     let rule = |of_votes: Rule| ctx.rule_view(if pre { Rule::PreVote } else { of_votes });
-    why.rule = rule(Rule::MajorityQuorum);
+    explanation.rule = rule(Rule::MajorityQuorum);
     if granted.is_none() {
-        return why.explain_no_response(ctx, (candidate, voter), term, request);
+        return explanation.explain_no_response(ctx, (candidate, voter), term, request);
     }
-    why.tone = OutcomeTone::Good;
-    why.add_event(ctx, granted);
-    why.rule = rule(Rule::UpToDateLog);
+    explanation.tone = OutcomeTone::Good;
+    explanation.add_event(ctx, granted);
+    explanation.rule = rule(Rule::UpToDateLog);
     let response = vote_message_fate(ctx, voter, candidate, term, (false, pre));
-    why.add_message_fate(ctx, response);
+    explanation.add_message_fate(ctx, response);
     if response.send_event.is_none() && !pre {
         // A voter responds only after its vote is durable.
-        why.rule = ctx.rule_view(Rule::DurableVote);
+        explanation.rule = ctx.rule_view(Rule::DurableVote);
         let storing = new_reason(None, key!("why.vote.not-durable"), &args);
-        why.add(Some(ctx.disk_stall_reason(voter).unwrap_or(storing)));
+        explanation.add(Some(ctx.disk_stall_reason(voter).unwrap_or(storing)));
     }
-    why
+    explanation
 }
 
 /// The delivery status of a network message, given by two trace events: its sending, and what last happened to it.
@@ -131,7 +131,7 @@ fn vote_message_fate<'a>(
     term: Term,
     vote: (bool, bool),
 ) -> MessageFate<'a> {
-    let about = |packet: &Packet| {
+    let is_vote_message = |packet: &Packet| {
         raft_envelope(packet).is_some_and(|e| {
             (e.from, e.to) == (from, to)
                 && e.term == Some(term)
@@ -139,7 +139,7 @@ fn vote_message_fate<'a>(
         })
     };
     let sent = ctx.find_recent_event(
-        &|kind| matches!(kind, TraceEventKind::Sent { packet, .. } if about(packet)),
+        &|kind| matches!(kind, TraceEventKind::Sent { packet, .. } if is_vote_message(packet)),
     );
     MessageFate::from_send(ctx, sent)
 }
@@ -175,13 +175,13 @@ impl Explanation {
         &mut self,
         ctx: &Context,
         (candidate, voter): (NodeId, NodeId),
-        refused: &TraceEvent,
+        refusal: &TraceEvent,
         reason: VoteRefusal,
     ) {
         // The cause precedes the refusal. Later events of the same kind, such as the next heartbeat, did not cause it.
         let last = |pred: &dyn Fn(&TraceEventKind) -> bool| {
             ctx.events_rev()
-                .find(|event| event.step <= refused.step && pred(&event.fact))
+                .find(|event| event.step <= refusal.step && pred(&event.fact))
         };
         let member = |id| ("voter", ctx.name_span(id));
         let learned = |pred: &dyn Fn(&Event) -> bool| {

@@ -1,9 +1,11 @@
 //! A log entry on its way to a commit: its acknowledgements, and the reasons why it has too few.
 
-use crate::explanations::narrator::context::{Facts, MAX_RECENT, RESULT_SHOWN_US, is_safe};
+use crate::explanations::narrator::context::{
+    Facts, MAX_RECENT, RESULT_SHOWN_US, safety_properties_hold,
+};
 use crate::explanations::narrator::placeholders::Placeholders;
 use crate::explanations::narrator::statement::Source::Raft;
-use crate::explanations::narrator::statement::{CLIENT, COMMIT, Statement, say, why};
+use crate::explanations::narrator::statement::{CLIENT, COMMIT, Statement, new_statement, why};
 use crate::facts::entries::{committed_index, find_commit, markers_newest_first};
 use crate::facts::playground_setup::is_setup_write;
 use crate::facts::quorum_meter::{
@@ -45,7 +47,7 @@ pub(in crate::explanations::narrator) enum CommitClaim {
         leader: NodeId,
         term: Term,
         entry: EntryId,
-        own: Option<(Index, Tally)>,
+        current_term_entry: Option<(Index, Tally)>,
         /// Whether a majority has acknowledged the entry itself, as in Figure 8 (c) of the Raft paper.
         has_majority: bool,
     },
@@ -79,7 +81,7 @@ impl CommitClaim {
         match *self {
             Self::Replicating { leader, entry, ref acks, is_sent } => {
                 args.leader(leader).entry(entry).tally(acks);
-                describe_replication(leader, acks, is_sent).counting(acks).about_entry(entry)
+                describe_replication(leader, acks, is_sent).with_quorum_stops(acks).about_entry(entry)
             }
             Self::CannotCommit { leader, entry, ref reachable, ref acks, is_durable } => {
                 args.leader(leader).entry(entry).tally(reachable).text("acks", &acks.counted_voters.len());
@@ -88,27 +90,27 @@ impl CommitClaim {
                 } else {
                     why!("answer.no-majority-durable?", "answer.no-majority", COMMIT, SPLIT_NETWORK)
                 };
-                say(key!("status.cannot-commit"), answer).counting(acks).about_entry(entry).warning()
+                new_statement(key!("status.cannot-commit"), answer).with_quorum_stops(acks).about_entry(entry).warning()
             }
-            Self::EarlierTerm { leader, term, entry, ref own, has_majority } => {
+            Self::EarlierTerm { leader, term, entry, ref current_term_entry, has_majority } => {
                 args.leader(leader).text("term", &term).entry(entry);
                 let answer = why!("answer.earlier-term?", "answer.earlier-term", Raft(Rule::CommitOwnTerm), STORED_IS_NOT_COMMITTED);
-                let statement = match own {
+                let statement = match current_term_entry {
                     Some((index, acks)) => {
                         args.text("last", index).tally(acks);
-                        say(key!("status.earlier-term-counting"), answer).counting(acks)
+                        new_statement(key!("status.earlier-term-counting"), answer).with_quorum_stops(acks)
                     }
-                    None if has_majority => say(key!("status.earlier-term-majority"), answer),
-                    None => say(key!("status.earlier-term"), answer),
+                    None if has_majority => new_statement(key!("status.earlier-term-majority"), answer),
+                    None => new_statement(key!("status.earlier-term"), answer),
                 };
                 statement.about_entry(entry)
             }
             Self::Uncommitted { entry, ref holders, is_durable } => {
                 args.entry(entry).tally(holders);
                 let statement = if is_durable {
-                    say(key!("status.durable"), why!("answer.durable?", "answer.durable", Raft(Rule::UpToDateLog), WHEN_CERTAIN))
+                    new_statement(key!("status.durable"), why!("answer.durable?", "answer.durable", Raft(Rule::UpToDateLog), WHEN_CERTAIN))
                 } else {
-                    say(key!("status.uncommitted"), why!("answer.uncommitted?", "answer.uncommitted", COMMIT, DIFFERENT_LOGS))
+                    new_statement(key!("status.uncommitted"), why!("answer.uncommitted?", "answer.uncommitted", COMMIT, DIFFERENT_LOGS))
                 };
                 statement.about_entry(entry)
             }
@@ -116,19 +118,19 @@ impl CommitClaim {
                 // The quorum is the cause, however many members have acknowledged the entry since.
                 args.leader(leader).text("term", &term).entry(entry).tally(acks).text("n", &acks.quorum);
                 let mut statement = describe_commit(acks, is_late, entry.term < term);
-                if !is_safe(args.session) {
+                if !safety_properties_hold(args.session) {
                     statement.answer = Some(why!("answer.committed-unsafe?", "answer.committed-unsafe", COMMIT, MAJORITY_COMMIT));
                 }
-                statement.counting(acks).about_entry(entry).good()
+                statement.with_quorum_stops(acks).about_entry(entry).good()
             }
             Self::NoopCommitted { leader, entry, ref acks } => {
                 args.leader(leader).text("term", &entry.term).tally(acks);
-                say(key!("status.no-op-committed"), why!("answer.no-op?", "answer.no-op", Raft(Rule::NoopAtStart), STORED_IS_NOT_COMMITTED))
-                    .counting(acks).about_entry(entry).read_as(key!("status.elected"))
+                new_statement(key!("status.no-op-committed"), why!("answer.no-op?", "answer.no-op", Raft(Rule::NoopAtStart), STORED_IS_NOT_COMMITTED))
+                    .with_quorum_stops(acks).about_entry(entry).with_gist_message(key!("status.elected"))
             }
             Self::Discarded(entry) => {
                 args.entry(entry);
-                say(key!("status.discarded"), why!("answer.discarded?", "answer.discarded", Raft(Rule::TruncateOnConflict), SPLIT_NETWORK))
+                new_statement(key!("status.discarded"), why!("answer.discarded?", "answer.discarded", Raft(Rule::TruncateOnConflict), SPLIT_NETWORK))
                     .about_entry(entry)
             }
         }
@@ -139,27 +141,27 @@ impl CommitClaim {
 fn describe_replication(leader: NodeId, acks: &Tally, is_sent: bool) -> Statement {
     let answer = why!("answer.replicating?", "answer.replicating", COMMIT, MAJORITY_COMMIT);
     if acks.voter_count == 1 {
-        say(key!("status.persisting"), why!("answer.persisting?", "answer.persisting", Raft(Rule::DurableAck), ONE_MEMBER))
+        new_statement(key!("status.persisting"), why!("answer.persisting?", "answer.persisting", Raft(Rule::DurableAck), ONE_MEMBER))
     } else if !is_sent {
-        say(key!("status.appended"), answer)
+        new_statement(key!("status.appended"), answer)
     } else if acks.counted_voters == [leader] {
-        say(key!("status.replicating-own"), answer).read_as(key!("status.replicating"))
+        new_statement(key!("status.replicating-own"), answer).with_gist_message(key!("status.replicating"))
     } else {
-        say(key!("status.replicating"), answer)
+        new_statement(key!("status.replicating"), answer)
     }
 }
 
 #[rustfmt::skip]
 fn describe_commit(acks: &Tally, is_late: bool, is_from_earlier_term: bool) -> Statement {
     if is_late {
-        say(key!("status.committed-late"), why!("answer.committed-late?", "answer.committed-late", CLIENT, WHEN_CERTAIN))
+        new_statement(key!("status.committed-late"), why!("answer.committed-late?", "answer.committed-late", CLIENT, WHEN_CERTAIN))
     } else if is_from_earlier_term {
         let answer = why!("answer.committed-indirectly?", "answer.committed-indirectly", Raft(Rule::CommitOwnTerm), STORED_IS_NOT_COMMITTED);
-        say(key!("status.committed-indirectly"), answer)
+        new_statement(key!("status.committed-indirectly"), answer)
     } else if acks.voter_count == 1 {
-        say(key!("status.committed-alone"), why!("answer.committed-alone?", "answer.committed-alone", COMMIT, ONE_MEMBER))
+        new_statement(key!("status.committed-alone"), why!("answer.committed-alone?", "answer.committed-alone", COMMIT, ONE_MEMBER))
     } else {
-        say(key!("status.committed"), why!("answer.committed?", "answer.committed", COMMIT, MAJORITY_COMMIT))
+        new_statement(key!("status.committed"), why!("answer.committed?", "answer.committed", COMMIT, MAJORITY_COMMIT))
     }
 }
 
@@ -249,8 +251,8 @@ impl<'a> Facts<'a> {
 
         let write = find_operation(self.session.operations(), entry.write?)?;
         let acks = meter.tallies[0].clone();
-        let is_news = self.is_from_user(write) && !self.has_acted_since_commit(entry.index);
-        (is_news && acks.missing() == 0 && meter.tallies.len() == 1).then(|| {
+        let is_new = self.is_from_user(write) && !self.has_acted_since_commit(entry.index);
+        (is_new && acks.missing() == 0 && meter.tallies.len() == 1).then(|| {
             CommitClaim::Committed {
                 leader: leader.id(),
                 term: leader.term(),
@@ -304,12 +306,12 @@ impl<'a> Facts<'a> {
                     return None;
                 }
                 let tally = |index| Tally::new(&node.conf().voters, &acked_members(node, index));
-                let own = own.map(|own| (own.index, tally(own.index)));
+                let current_term_entry = own.map(|own| (own.index, tally(own.index)));
                 Some(CommitClaim::EarlierTerm {
                     leader,
                     term,
                     entry,
-                    own,
+                    current_term_entry,
                     has_majority: acks.missing() == 0,
                 })
             }
@@ -333,12 +335,12 @@ impl<'a> Facts<'a> {
     pub fn stuck_entry(&self, write: &Operation) -> Option<CommitClaim> {
         if !matches!(
             write_state(self.session, write),
-            WriteState::NoMajority | WriteState::Uncommitted | WriteState::Unknown
+            WriteState::NoQuorum | WriteState::Uncommitted | WriteState::Indeterminate
         ) {
             return None;
         }
-        let (entry, outcome) =
-            EntryId::of_write(self.session, write.id).filter(|_| is_safe(self.session))?;
+        let (entry, outcome) = EntryId::of_write(self.session, write.id)
+            .filter(|_| safety_properties_hold(self.session))?;
         let is_durable = matches!(outcome, EntryOutcome::Certain(_));
         let Some(leader) = entry.leader(self.world) else {
             let holders = Tally::new(&self.voters, &entry.replicas(self.world));
@@ -348,7 +350,7 @@ impl<'a> Facts<'a> {
                 is_durable,
             });
         };
-        let reachable = self.reach_if_cut_off(leader)?;
+        let reachable = self.reachable_voters_if_no_quorum(leader)?;
         // Over a one-way link, or from a queue, an acknowledgement may still arrive.
         let may_ack = |member: &Member| {
             let is_outside = leader.conf().is_voter(member.id())
@@ -374,7 +376,9 @@ impl<'a> Facts<'a> {
     /// Reports the newest write that was sent since the previous healing, and is discarded now that the network has
     /// healed again.
     pub fn discarded_by_healing(&self) -> Option<CommitClaim> {
-        let leader = self.leader.filter(|_| is_safe(self.session))?;
+        let leader = self
+            .leader
+            .filter(|_| safety_properties_hold(self.session))?;
         let mut actions = self.session.past_actions().take(MAX_RECENT);
         actions.next().filter(|last| last.action == Action::Heal)?;
         let since = actions

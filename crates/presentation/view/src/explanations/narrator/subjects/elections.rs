@@ -4,7 +4,9 @@ use crate::explanations::inspector::why::Topic;
 use crate::explanations::narrator::context::Facts;
 use crate::explanations::narrator::placeholders::Placeholders;
 use crate::explanations::narrator::statement::Source::Raft;
-use crate::explanations::narrator::statement::{AnswerTemplate, Statement, Stop, say, why};
+use crate::explanations::narrator::statement::{
+    AnswerTemplate, Statement, StopPolicy, new_statement, why,
+};
 use crate::facts::entries::latest_election;
 use crate::facts::quorum_meter::{campaign_meter, has_pre_vote_in_flight, member_raft_events};
 use crate::facts::reachability::{active_nodes, reaches_quorum};
@@ -51,7 +53,7 @@ pub(in crate::explanations::narrator) enum ElectionClaim {
         votes: Tally,
     },
     /// Several members have campaigned in `term`. If `is_split`, none of them can win it.
-    Rivals {
+    CompetingCandidates {
         term: Term,
         candidates: Vec<(NodeId, Tally)>,
         is_split: bool,
@@ -83,45 +85,45 @@ impl ElectionClaim {
         match *self {
             Self::Campaign { candidate, term, pre, ref votes } => {
                 args.member("member", candidate).text("term", &term).tally(votes);
-                describe_campaign(pre, votes).counting(votes).about(leader_topic(args.session, None))
+                describe_campaign(pre, votes).with_quorum_stops(votes).with_details(leader_topic(args.session, None))
             }
             Self::PreVoteWon { candidate, term, voters } => {
                 args.member("member", candidate).text("term", &term).voters(voters);
-                say(key!("status.pre-vote-won"), SAVES_VOTE).read_as(key!("status.vote")).stop(Stop::AtQuorum).about(leader_topic(args.session, None))
+                new_statement(key!("status.pre-vote-won"), SAVES_VOTE).with_gist_message(key!("status.vote")).with_stop_policy(StopPolicy::AtQuorum).with_details(leader_topic(args.session, None))
             }
             Self::CampaignWithoutQuorum { candidate, term, pre, ref votes } => {
                 args.member("member", candidate).text("term", &term).tally(votes);
                 let repeats = why!("answer.cannot-win?", "answer.cannot-win", Raft(Rule::MajorityQuorum), HOW_MANY_MAY_FAIL);
                 let statement = if pre {
-                    say(key!("status.pre-vote-no-quorum"), why!("answer.cannot-win?", "answer.cannot-win-pre", Raft(Rule::PreVote), PRE_VOTE))
+                    new_statement(key!("status.pre-vote-no-quorum"), why!("answer.cannot-win?", "answer.cannot-win-pre", Raft(Rule::PreVote), PRE_VOTE))
                 } else if votes.counted_voters.is_empty() {
-                    say(key!("status.saving-vote-no-quorum"), repeats).read_as(key!("status.vote-no-quorum")).stop(Stop::Always)
+                    new_statement(key!("status.saving-vote-no-quorum"), repeats).with_gist_message(key!("status.vote-no-quorum")).with_stop_policy(StopPolicy::Always)
                 } else {
-                    say(key!("status.vote-no-quorum"), repeats)
+                    new_statement(key!("status.vote-no-quorum"), repeats)
                 };
-                statement.counting(votes).about(leader_topic(args.session, None)).warning()
+                statement.with_quorum_stops(votes).with_details(leader_topic(args.session, None)).warning()
             }
-            Self::Rivals { term, ref candidates, is_split } => {
+            Self::CompetingCandidates { term, ref candidates, is_split } => {
                 args.text("term", &term);
-                describe_rivals(candidates, is_split, args).about(leader_topic(args.session, None)).warning()
+                describe_competing_candidates(candidates, is_split, args).with_details(leader_topic(args.session, None)).warning()
             }
             Self::VoteDenied { voter, candidate, term, pre, reason, candidate_last: (index, last_term) } => {
                 args.member("member", voter).member("candidate", candidate).text("term", &term).vote(pre);
                 args.text("index", &index).text("old", &last_term);
-                describe_refusal(reason, voter, pre, args).about(Some(Topic::Vote { candidate, voter, term, pre }))
+                describe_refusal(reason, voter, pre, args).with_details(Some(Topic::Vote { candidate, voter, term, pre }))
             }
             Self::Elected { leader, term, ref votes } => {
                 args.member("member", leader).text("term", &term).tally(votes);
-                say(key!("status.elected"), why!("answer.elected?", "answer.elected", Raft(Rule::OneVotePerTerm), CHOOSING_A_LEADER))
-                    .counting(votes).about(leader_topic(args.session, Some(leader)))
+                new_statement(key!("status.elected"), why!("answer.elected?", "answer.elected", Raft(Rule::OneVotePerTerm), CHOOSING_A_LEADER))
+                    .with_quorum_stops(votes).with_details(leader_topic(args.session, Some(leader)))
             }
             Self::SteppedDown { member, higher_term: None } => {
                 args.member("member", member);
-                say(key!("status.check-quorum"), why!("answer.steps-down?", "answer.check-quorum", Raft(Rule::CheckQuorum), SPLIT_NETWORK))
+                new_statement(key!("status.check-quorum"), why!("answer.steps-down?", "answer.check-quorum", Raft(Rule::CheckQuorum), SPLIT_NETWORK))
             }
             Self::SteppedDown { member, higher_term: Some((other, term)) } => {
                 args.member("member", member).member("other", other).text("new", &term);
-                say(key!("status.higher-term"), why!("answer.steps-down?", "answer.higher-term", Raft(Rule::StepDown), YOU_ARE_INFRA3))
+                new_statement(key!("status.higher-term"), why!("answer.steps-down?", "answer.higher-term", Raft(Rule::StepDown), YOU_ARE_INFRA3))
             }
         }
     }
@@ -133,16 +135,16 @@ fn describe_campaign(pre: bool, votes: &Tally) -> Statement {
     let is_saving = votes.counted_voters.is_empty();
     if pre {
         let message = if is_saving { key!("status.pre-vote") } else { key!("status.pre-vote-count") };
-        say(message, why!("answer.pre-vote?", "answer.pre-vote", Raft(Rule::PreVote), PRE_VOTE)).read_as(key!("status.pre-vote"))
+        new_statement(message, why!("answer.pre-vote?", "answer.pre-vote", Raft(Rule::PreVote), PRE_VOTE)).with_gist_message(key!("status.pre-vote"))
     } else if is_saving {
-        say(key!("status.campaign-start"), SAVES_VOTE).read_as(key!("status.vote"))
+        new_statement(key!("status.campaign-start"), SAVES_VOTE).with_gist_message(key!("status.vote"))
     } else {
-        say(key!("status.vote"), why!("answer.vote?", "answer.vote", Raft(Rule::OneVotePerTerm), CHOOSING_A_LEADER))
+        new_statement(key!("status.vote"), why!("answer.vote?", "answer.vote", Raft(Rule::OneVotePerTerm), CHOOSING_A_LEADER))
     }
 }
 
 #[rustfmt::skip]
-fn describe_rivals(candidates: &[(NodeId, Tally)], is_split: bool, args: &mut Placeholders) -> Statement {
+fn describe_competing_candidates(candidates: &[(NodeId, Tally)], is_split: bool, args: &mut Placeholders) -> Statement {
     let names = args.names();
     let counts = Vec::from_iter(candidates.iter().map(|(id, votes)| match votes.counted_voters.len() {
         0 => tr!("status.saves-vote", member = names.member(*id)),
@@ -162,7 +164,7 @@ fn describe_rivals(candidates: &[(NodeId, Tally)], is_split: bool, args: &mut Pl
     } else {
         key!("status.many-rivals-count")
     };
-    say(shown, answer).read_as(message).counting(best)
+    new_statement(shown, answer).with_gist_message(message).with_quorum_stops(best)
 }
 
 #[rustfmt::skip]
@@ -170,15 +172,15 @@ fn describe_refusal(reason: VoteRefusal, voter: NodeId, pre: bool, args: &mut Pl
     match reason {
         VoteRefusal::LogBehind { last_index, last_term } => {
             args.text("last", &last_index).text("new", &last_term);
-            say(key!("status.denied-log"), why!("answer.denied?", "answer.denied-log", Raft(Rule::UpToDateLog), DIFFERENT_LOGS))
+            new_statement(key!("status.denied-log"), why!("answer.denied?", "answer.denied-log", Raft(Rule::UpToDateLog), DIFFERENT_LOGS))
         }
         VoteRefusal::StaleTerm { current } => {
             args.text("new", &current);
-            say(key!("status.denied-term"), why!("answer.denied?", "answer.denied-term", Raft(Rule::StepDown), CHOOSING_A_LEADER))
+            new_statement(key!("status.denied-term"), why!("answer.denied?", "answer.denied-term", Raft(Rule::StepDown), CHOOSING_A_LEADER))
         }
         VoteRefusal::AlreadyVoted { vote } => {
             args.member("other", vote);
-            say(key!("status.denied-voted"), if pre {
+            new_statement(key!("status.denied-voted"), if pre {
                 why!("answer.denied?", "answer.denied-voted-pre", Raft(Rule::OneVotePerTerm), PRE_VOTE)
             } else {
                 why!("answer.denied?", "answer.denied-voted", Raft(Rule::OneVotePerTerm), TWO_CANDIDATES)
@@ -186,18 +188,18 @@ fn describe_refusal(reason: VoteRefusal, voter: NodeId, pre: bool, args: &mut Pl
         }
         VoteRefusal::KnowsLeader { leader } => {
             args.leader(leader);
-            say(key!("status.denied-decided"), why!("answer.denied?", "answer.denied-decided", Raft(Rule::OneVotePerTerm), TWO_CANDIDATES))
+            new_statement(key!("status.denied-decided"), why!("answer.denied?", "answer.denied-decided", Raft(Rule::OneVotePerTerm), TWO_CANDIDATES))
         }
         VoteRefusal::LeaderIsAlive { leader } if leader == voter => {
-            say(key!("status.denied-by-leader"), why!("answer.denied?", "answer.denied-by-leader", Raft(Rule::LeaderStickiness), PRE_VOTE))
-                .read_as(key!("status.denied-heartbeat"))
+            new_statement(key!("status.denied-by-leader"), why!("answer.denied?", "answer.denied-by-leader", Raft(Rule::LeaderStickiness), PRE_VOTE))
+                .with_gist_message(key!("status.denied-heartbeat"))
         }
         VoteRefusal::LeaderIsAlive { leader } => {
             args.leader(leader);
-            say(key!("status.denied-heartbeat"), why!("answer.denied?", "answer.denied-heartbeat", Raft(Rule::LeaderStickiness), PRE_VOTE))
+            new_statement(key!("status.denied-heartbeat"), why!("answer.denied?", "answer.denied-heartbeat", Raft(Rule::LeaderStickiness), PRE_VOTE))
         }
         VoteRefusal::MayHavePromised =>
-            say(key!("status.denied-lease"), why!("answer.denied?", "answer.denied-lease", Raft(Rule::RestartedVoterWaits), OLD_READS)),
+            new_statement(key!("status.denied-lease"), why!("answer.denied?", "answer.denied-lease", Raft(Rule::RestartedVoterWaits), OLD_READS)),
     }
 }
 
@@ -246,7 +248,7 @@ impl Facts<'_> {
         node_of(self.world, member).filter(|node| reaches_quorum(self.world, node))?;
         if !meter.candidates.is_empty() {
             let is_split = meter.is_split_vote();
-            return Some(ElectionClaim::Rivals {
+            return Some(ElectionClaim::CompetingCandidates {
                 term,
                 candidates: meter.candidates.clone(),
                 is_split,
@@ -254,8 +256,8 @@ impl Facts<'_> {
         }
         if meter.state == MeterState::Elected {
             let acted = self.session.last_action().map_or(0, |action| action.step);
-            let is_news = acted <= latest_election(self.session)?.2.step && votes.missing() == 0;
-            return is_news.then_some(ElectionClaim::Elected {
+            let is_new = acted <= latest_election(self.session)?.2.step && votes.missing() == 0;
+            return is_new.then_some(ElectionClaim::Elected {
                 leader: member,
                 term,
                 votes,

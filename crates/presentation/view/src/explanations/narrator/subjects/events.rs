@@ -6,7 +6,7 @@ use crate::explanations::narrator::context::{ClientRequest, Facts};
 use crate::explanations::narrator::placeholders::Placeholders;
 use crate::explanations::narrator::statement::Source::Raft;
 use crate::explanations::narrator::statement::{
-    CLIENT, Instance, LEADER, Statement, quote, say, why,
+    CLIENT, Instance, LEADER, Statement, new_statement, verbatim_statement, why,
 };
 use crate::facts::kubernetes::DemoClaim;
 use crate::facts::write_state::EntryId;
@@ -66,7 +66,7 @@ impl EventClaim {
     pub fn describe(&self, args: &mut Placeholders) -> Statement {
         match *self {
             Self::Event(ref event) | Self::Failure(ref event) => quote_event(args.session, event),
-            Self::Kubernetes(demo) => quote(vec![TextSpan::Text(demo.text())]),
+            Self::Kubernetes(demo) => verbatim_statement(vec![TextSpan::Text(demo.text())]),
             Self::Dropped { flight, from, to, content } => {
                 for (name, address) in [("from", from), ("to", to)] {
                     match address {
@@ -74,7 +74,7 @@ impl EventClaim {
                         Address::Client(id) => args.text(name, &client_name(id)),
                     };
                 }
-                describe_drop(content, args).about(Some(Topic::Message(flight))).warning()
+                describe_drop(content, args).with_details(Some(Topic::Message(flight))).warning()
             }
         }
     }
@@ -88,30 +88,30 @@ fn describe_drop(content: Content, args: &mut Placeholders) -> Statement {
     match content {
         Content::Request(request) => {
             args.request(request);
-            say(key!("status.drop-value"), client_waits)
+            new_statement(key!("status.drop-value"), client_waits)
         }
         Content::Response(request) => {
             args.request(request);
-            say(key!("status.drop-response"), client_waits)
+            new_statement(key!("status.drop-response"), client_waits)
         }
         Content::Entry(entry) => {
             args.entry(entry);
-            say(key!("status.drop-value"), leader_retries)
+            new_statement(key!("status.drop-value"), leader_retries)
         }
-        Content::Acknowledgement => say(key!("status.drop-ack"), leader_retries),
+        Content::Acknowledgement => new_statement(key!("status.drop-ack"), leader_retries),
         Content::Vote { is_request, pre } => {
             args.vote(pre);
             let message = if is_request { key!("status.drop-vote-request") } else { key!("status.drop-vote-response") };
-            say(message, why!("answer.drop?", "answer.drop-vote", Raft(Rule::RandomTimeouts), CHOOSING_A_LEADER))
+            new_statement(message, why!("answer.drop?", "answer.drop-vote", Raft(Rule::RandomTimeouts), CHOOSING_A_LEADER))
         }
-        Content::Heartbeat => say(key!("status.drop-heartbeat"), is_tolerated),
-        Content::Other => say(key!("status.drop-other"), is_tolerated),
+        Content::Heartbeat => new_statement(key!("status.drop-heartbeat"), is_tolerated),
+        Content::Other => new_statement(key!("status.drop-other"), is_tolerated),
     }
 }
 
 /// Reports an event in the words of the event list.
 pub(super) fn quote_event(session: &Session, event: &TraceEvent) -> Statement {
-    quote(event_text(session, event)).per(Instance::Step(event.step))
+    verbatim_statement(event_text(session, event)).with_instance(Instance::Step(event.step))
 }
 
 fn event_text(session: &Session, event: &TraceEvent) -> Vec<TextSpan> {

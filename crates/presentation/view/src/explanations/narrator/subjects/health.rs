@@ -1,10 +1,12 @@
 //! The state of the cluster: its leader, its quorum, and anything that blocks writes.
 
 use super::elections::leader_topic;
-use crate::explanations::narrator::context::{Facts, is_safe};
+use crate::explanations::narrator::context::{Facts, safety_properties_hold};
 use crate::explanations::narrator::placeholders::{Placeholders, key_and_value};
 use crate::explanations::narrator::statement::Source::Raft;
-use crate::explanations::narrator::statement::{ALARM, LEADER, Statement, TRANSFER, say, why};
+use crate::explanations::narrator::statement::{
+    ALARM, LEADER, Statement, TRANSFER, new_statement, why,
+};
 use crate::facts::entries::{latest_election, was_leader_at_crash};
 use crate::facts::reachability::{
     active_nodes, connected_nodes, could_lead, has_standard_quorums, is_quorum, reachable_members,
@@ -33,7 +35,7 @@ pub(in crate::explanations::narrator) enum HealthClaim {
     /// There is no leader, because this one is down. One of its followers will time out.
     LeaderDown(NodeId),
     /// There is no leader. Of the running election timers, that of `next` has the least time left.
-    NoLeader { next: Option<NodeId> },
+    NoLeader { next_to_time_out: Option<NodeId> },
     /// Two members lead the same term, which takes a disabled rule or a lost disk.
     TwoLeaders {
         leader: NodeId,
@@ -41,12 +43,12 @@ pub(in crate::explanations::narrator) enum HealthClaim {
         term: Term,
     },
     /// The leader is connected only to `reachable`, which is less than a quorum.
-    LeaderCutOff { leader: NodeId, reachable: Tally },
+    LeaderWithoutQuorum { leader: NodeId, reachable: Tally },
     /// The member acts as the leader of `term`, although the member `ahead` is in a later term.
     StaleLeader {
         member: NodeId,
         term: Term,
-        ahead: (NodeId, Term),
+        higher_term: (NodeId, Term),
     },
     /// The leader acknowledges no new write for as long as `cause` lasts.
     Blocked { leader: NodeId, cause: Blocker },
@@ -108,29 +110,29 @@ impl HealthClaim {
     pub fn describe(&self, args: &mut Placeholders) -> Statement {
         match *self {
             Self::NoQuorum { ref running, ref cause } =>
-                describe_quorum_loss(cause, args.tally(running)).about(leader_topic(args.session, None)).warning(),
+                describe_quorum_loss(cause, args.tally(running)).with_details(leader_topic(args.session, None)).warning(),
             Self::LeaderDown(leader) => {
                 args.leader(leader);
-                say(key!("status.leader-crashed"), why!("answer.leader-crashed?", "answer.leader-crashed", Raft(Rule::RandomTimeouts), LEADER_CRASHES))
-                    .about(leader_topic(args.session, None))
+                new_statement(key!("status.leader-crashed"), why!("answer.leader-crashed?", "answer.leader-crashed", Raft(Rule::RandomTimeouts), LEADER_CRASHES))
+                    .with_details(leader_topic(args.session, None))
             }
-            Self::NoLeader { next } => {
-                args.member("member", next.unwrap_or_default());
-                let message = if next.is_some() { key!("status.next-timer") } else { key!("status.awaiting-election") };
-                say(message, why!("answer.awaiting-election?", "answer.awaiting-election", Raft(Rule::RandomTimeouts), CHOOSING_A_LEADER))
-                    .read_as(key!("status.next-timer")).about(leader_topic(args.session, None))
+            Self::NoLeader { next_to_time_out } => {
+                args.member("member", next_to_time_out.unwrap_or_default());
+                let message = if next_to_time_out.is_some() { key!("status.next-timer") } else { key!("status.awaiting-election") };
+                new_statement(message, why!("answer.awaiting-election?", "answer.awaiting-election", Raft(Rule::RandomTimeouts), CHOOSING_A_LEADER))
+                    .with_gist_message(key!("status.next-timer")).with_details(leader_topic(args.session, None))
             }
             Self::TwoLeaders { leader, other, term } => {
                 args.leader(leader).member("other", other).text("term", &term);
-                say(key!("status.two-leaders"), why!("answer.two-leaders?", "answer.two-leaders", Raft(Rule::OneVotePerTerm), YOU_ARE_INFRA3))
+                new_statement(key!("status.two-leaders"), why!("answer.two-leaders?", "answer.two-leaders", Raft(Rule::OneVotePerTerm), YOU_ARE_INFRA3))
             }
-            Self::LeaderCutOff { leader, ref reachable } => {
+            Self::LeaderWithoutQuorum { leader, ref reachable } => {
                 args.leader(leader).tally(reachable);
-                say(key!("status.leader-cut-off"), why!("answer.leader-cut-off?", "answer.leader-cut-off", LEADER, SPLIT_NETWORK))
+                new_statement(key!("status.leader-cut-off"), why!("answer.leader-cut-off?", "answer.leader-cut-off", LEADER, SPLIT_NETWORK))
             }
-            Self::StaleLeader { member, term, ahead: (other, later) } => {
+            Self::StaleLeader { member, term, higher_term: (other, later) } => {
                 args.member("member", member).text("term", &term).member("other", other).text("new", &later);
-                say(key!("status.stale-leader"), why!("answer.stale-leader?", "answer.stale-leader", Raft(Rule::StepDown), SPLIT_NETWORK))
+                new_statement(key!("status.stale-leader"), why!("answer.stale-leader?", "answer.stale-leader", Raft(Rule::StepDown), SPLIT_NETWORK))
             }
             Self::Blocked { leader, cause } => {
                 args.leader(leader);
@@ -138,11 +140,11 @@ impl HealthClaim {
             }
             Self::LeadsMajority { leader, ref side } => {
                 args.leader(leader).tally(side);
-                say(key!("status.partitioned"), why!("answer.partitioned?", "answer.partitioned", Raft(Rule::MajorityQuorum), SPLIT_NETWORK))
+                new_statement(key!("status.partitioned"), why!("answer.partitioned?", "answer.partitioned", Raft(Rule::MajorityQuorum), SPLIT_NETWORK))
             }
             Self::Leads { leader, term, ref health } => {
                 args.leader(leader).text("term", &term);
-                describe_health(health, args).read_as(key!("status.healthy")).about(leader_topic(args.session, Some(leader)))
+                describe_health(health, args).with_gist_message(key!("status.healthy")).with_details(leader_topic(args.session, Some(leader)))
             }
         }
     }
@@ -152,14 +154,14 @@ impl HealthClaim {
 fn describe_quorum_loss(cause: &QuorumLoss, args: &mut Placeholders) -> Statement {
     let rule = Raft(Rule::MajorityQuorum);
     match cause {
-        QuorumLoss::AllDown => say(key!("status.all-down"), why!("answer.all-down?", "answer.all-down", rule, HOW_MANY_MAY_FAIL)),
-        QuorumLoss::TooFewRunning => say(key!("status.no-quorum"), why!("answer.no-quorum?", "answer.no-quorum", rule, HOW_MANY_MAY_FAIL)),
-        QuorumLoss::Disconnected => say(key!("status.disconnected"), why!("answer.no-quorum?", "answer.disconnected", rule, SPLIT_NETWORK)),
+        QuorumLoss::AllDown => new_statement(key!("status.all-down"), why!("answer.all-down?", "answer.all-down", rule, HOW_MANY_MAY_FAIL)),
+        QuorumLoss::TooFewRunning => new_statement(key!("status.no-quorum"), why!("answer.no-quorum?", "answer.no-quorum", rule, HOW_MANY_MAY_FAIL)),
+        QuorumLoss::Disconnected => new_statement(key!("status.disconnected"), why!("answer.no-quorum?", "answer.disconnected", rule, SPLIT_NETWORK)),
         QuorumLoss::Partition(sides) => {
             let names = args.names();
             let sides = Vec::from_iter(sides.iter().map(|it| format!("({})", names.comma_separated(it))));
             args.text("list", &sides.join(&format!(" {} ", tr!("status.and"))));
-            say(key!("status.no-side"), why!("answer.no-quorum?", "answer.no-side", rule, SPLIT_NETWORK))
+            new_statement(key!("status.no-side"), why!("answer.no-quorum?", "answer.no-side", rule, SPLIT_NETWORK))
         }
     }
 }
@@ -168,12 +170,12 @@ fn describe_quorum_loss(cause: &QuorumLoss, args: &mut Placeholders) -> Statemen
 fn describe_blocker(cause: Blocker) -> Statement {
     let disk = Raft(Rule::DurableAck);
     match cause {
-        Blocker::Paused => say(key!("status.blocked-paused"), why!("answer.blocked?", "answer.blocked-paused", LEADER, CHOOSING_A_LEADER)),
-        Blocker::Alarm => say(key!("status.blocked-alarm"), why!("answer.blocked-alarm?", "answer.blocked-alarm", ALARM, SNAPSHOTS)),
-        Blocker::Transfer => say(key!("status.blocked-transfer"), why!("answer.blocked?", "answer.blocked-transfer", TRANSFER, CHANGING_MEMBERS)),
-        Blocker::SlowDisk => say(key!("status.slow-disk"), why!("answer.persisting?", "answer.slow-disk", disk, SLOW_DISKS)),
-        Blocker::OwnDisk => say(key!("status.blocked-disk"), why!("answer.blocked?", "answer.blocked-disk", disk, SLOW_DISKS)),
-        Blocker::StalledDisks => say(key!("status.blocked-disks"), why!("answer.blocked?", "answer.blocked-disks", disk, SLOW_DISKS)),
+        Blocker::Paused => new_statement(key!("status.blocked-paused"), why!("answer.blocked?", "answer.blocked-paused", LEADER, CHOOSING_A_LEADER)),
+        Blocker::Alarm => new_statement(key!("status.blocked-alarm"), why!("answer.blocked-alarm?", "answer.blocked-alarm", ALARM, SNAPSHOTS)),
+        Blocker::Transfer => new_statement(key!("status.blocked-transfer"), why!("answer.blocked?", "answer.blocked-transfer", TRANSFER, CHANGING_MEMBERS)),
+        Blocker::SlowDisk => new_statement(key!("status.slow-disk"), why!("answer.persisting?", "answer.slow-disk", disk, SLOW_DISKS)),
+        Blocker::OwnDisk => new_statement(key!("status.blocked-disk"), why!("answer.blocked?", "answer.blocked-disk", disk, SLOW_DISKS)),
+        Blocker::StalledDisks => new_statement(key!("status.blocked-disks"), why!("answer.blocked?", "answer.blocked-disks", disk, SLOW_DISKS)),
     }
 }
 
@@ -183,23 +185,23 @@ fn describe_health(health: &Health, args: &mut Placeholders) -> Statement {
     match health {
         Health::Degraded(running) => {
             args.tally(running);
-            say(key!("status.degraded"), why!("answer.degraded?", "answer.degraded", LEADER, HOW_MANY_MAY_FAIL))
+            new_statement(key!("status.degraded"), why!("answer.degraded?", "answer.degraded", LEADER, HOW_MANY_MAY_FAIL))
         }
         Health::Value { key, value, copies } => {
             args.add("value", key_and_value(key, value)).tally(copies);
             if copies.voter_count == 1 {
-                say(key!("status.alone"), why!("answer.alone?", "answer.alone", Raft(Rule::MajorityQuorum), ONE_MEMBER))
+                new_statement(key!("status.alone"), why!("answer.alone?", "answer.alone", Raft(Rule::MajorityQuorum), ONE_MEMBER))
             } else {
-                say(key!("status.healthy"), leads)
+                new_statement(key!("status.healthy"), leads)
             }
         }
         Health::LogsMatch(index) => {
             args.text("index", index);
-            say(key!("status.logs-match"), leads)
+            new_statement(key!("status.logs-match"), leads)
         }
         Health::CommitIndex(index) => {
             args.text("index", index);
-            say(key!("status.commit-index"), leads)
+            new_statement(key!("status.commit-index"), leads)
         }
     }
 }
@@ -280,21 +282,21 @@ impl Facts<'_> {
             let others = winner
                 .into_iter()
                 .chain(connected_nodes(self.world, member).map(Node::id));
-            let ahead = others
+            let higher_term = others
                 .map(|id| (id, term_of(self.world, id)))
                 .find(|it| it.1 > term)?;
             Some(HealthClaim::StaleLeader {
                 member,
                 term,
-                ahead,
+                higher_term,
             })
         })
     }
 
-    pub fn leader_cut_off(&self) -> Option<HealthClaim> {
+    pub fn leader_without_quorum(&self) -> Option<HealthClaim> {
         let leader = leader_node(self.world)?;
-        let reachable = self.reach_if_cut_off(leader)?;
-        Some(HealthClaim::LeaderCutOff {
+        let reachable = self.reachable_voters_if_no_quorum(leader)?;
+        Some(HealthClaim::LeaderWithoutQuorum {
             leader: leader.id(),
             reachable,
         })
@@ -329,7 +331,7 @@ impl Facts<'_> {
             previous.filter(|id| was_leader_at_crash(self.session, *id) && is_awaited(*id));
         crashed.map_or_else(
             || HealthClaim::NoLeader {
-                next: next_to_time_out(self.world).map(|(id, _)| id),
+                next_to_time_out: next_to_time_out(self.world).map(|(id, _)| id),
             },
             HealthClaim::LeaderDown,
         )
@@ -409,6 +411,7 @@ impl Facts<'_> {
         let all_match = members
             .iter()
             .all(|id| self.world.member(*id).is_some_and(has_last));
-        (all_match && last.0 > 0 && is_safe(self.session)).then_some(Health::LogsMatch(last))
+        (all_match && last.0 > 0 && safety_properties_hold(self.session))
+            .then_some(Health::LogsMatch(last))
     }
 }

@@ -4,7 +4,9 @@ use super::events::quote_event;
 use crate::explanations::narrator::context::{ClientRequest, Facts};
 use crate::explanations::narrator::placeholders::Placeholders;
 use crate::explanations::narrator::statement::Source::Raft;
-use crate::explanations::narrator::statement::{AnswerTemplate, CLIENT, Statement, say, why};
+use crate::explanations::narrator::statement::{
+    AnswerTemplate, CLIENT, Statement, new_statement, why,
+};
 use crate::facts::reachability::{active_nodes, could_lead, has_standard_quorums};
 use crate::facts::reads::{ReadResult, read_result};
 use crate::model::members::node_of;
@@ -61,25 +63,25 @@ impl ReadClaim {
                 let answer = source_of_result(is_serializable);
                 match response {
                     Some(event) => Statement { answer: Some(answer), ..quote_event(args.session, event) }.about_request(read),
-                    None => say(key!("status.reading"), answer).about_request(read),
+                    None => new_statement(key!("status.reading"), answer).about_request(read),
                 }
             }
             Self::ConfirmsRead { read, leader, ref acks } => {
                 args.request(read).leader(leader).tally(acks);
                 let message = if acks.missing() == 0 { key!("status.read-confirmed") } else { key!("status.read-confirming") };
-                say(message, why!("answer.read-confirming?", "answer.read-confirming", Raft(Rule::ReadFreshRound), OLD_READS))
-                    .counting(acks).about_request(read)
+                new_statement(message, why!("answer.read-confirming?", "answer.read-confirming", Raft(Rule::ReadFreshRound), OLD_READS))
+                    .with_quorum_stops(acks).about_request(read)
             }
             Self::ReadWithoutQuorum { read, has_timed_out } => {
                 args.request(read);
                 let message = if has_timed_out { key!("status.read-timed-out") } else { key!("status.read-blocked") };
-                say(message, why!("answer.read-blocked?", "answer.read-blocked", Raft(Rule::ReadFreshRound), OLD_READS))
+                new_statement(message, why!("answer.read-blocked?", "answer.read-blocked", Raft(Rule::ReadFreshRound), OLD_READS))
                     .about_request(read).warning()
             }
             Self::ReadAwaitsCommit { read, leader, term, has_timed_out } => {
                 args.request(read).leader(leader).text("term", &term);
                 let message = if has_timed_out { key!("status.read-no-commit-timed-out") } else { key!("status.read-no-commit") };
-                say(message, why!("answer.read-no-commit?", "answer.read-no-commit", Raft(Rule::ReadAfterOwnCommit), STORED_IS_NOT_COMMITTED))
+                new_statement(message, why!("answer.read-no-commit?", "answer.read-no-commit", Raft(Rule::ReadAfterOwnCommit), STORED_IS_NOT_COMMITTED))
                     .about_request(read).warning()
             }
             Self::ReadReturned { read, is_serializable, ref result } => {
@@ -95,7 +97,7 @@ impl ReadClaim {
                     None if is_serializable => why!("answer.missing?", "answer.missing-serializable", CLIENT, OLD_READS),
                     None => why!("answer.missing?", "answer.missing", CLIENT, OLD_READS),
                 };
-                say(message, answer).about_request(read).warning()
+                new_statement(message, answer).about_request(read).warning()
             }
         }
     }

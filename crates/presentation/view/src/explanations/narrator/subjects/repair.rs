@@ -1,9 +1,9 @@
 //! The repair of a follower's log, after a restart or a change of leader.
 
-use crate::explanations::narrator::context::{Facts, is_safe};
+use crate::explanations::narrator::context::{Facts, safety_properties_hold};
 use crate::explanations::narrator::placeholders::Placeholders;
 use crate::explanations::narrator::statement::Source::Raft;
-use crate::explanations::narrator::statement::{Instance, Statement, say, why};
+use crate::explanations::narrator::statement::{Instance, Statement, new_statement, why};
 use crate::facts::reachability::connected_nodes;
 use crate::model::members::node_of;
 use crate::text::wording::describe::entry_range_text;
@@ -19,7 +19,7 @@ pub(in crate::explanations::narrator) enum RepairClaim {
     Restarted {
         member: NodeId,
         term: Term,
-        last: Index,
+        last_index: Index,
     },
     /// The members are connected to the leader, but haven't applied all that it has committed.
     Behind {
@@ -37,10 +37,10 @@ pub(in crate::explanations::narrator) enum RepairClaim {
         is_empty: bool,
     },
     /// After a rejection, the leader has just set a follower's next index to `next`.
-    BacksUp {
+    NextIndexLowered {
         leader: NodeId,
         member: NodeId,
-        next: Index,
+        next_index: Index,
     },
     /// A follower has just deleted the entries `from..=to`.
     Truncated {
@@ -55,41 +55,41 @@ impl RepairClaim {
     #[rustfmt::skip]
     pub fn describe(&self, args: &mut Placeholders) -> Statement {
         match *self {
-            Self::Restarted { member, term, last } => {
-                args.member("member", member).text("term", &term).text("index", &last);
-                say(key!("status.restarted"), why!("answer.restarted?", "answer.restarted", Raft(Rule::DurableVote), CATCHING_UP))
+            Self::Restarted { member, term, last_index } => {
+                args.member("member", member).text("term", &term).text("index", &last_index);
+                new_statement(key!("status.restarted"), why!("answer.restarted?", "answer.restarted", Raft(Rule::DurableVote), CATCHING_UP))
             }
             Self::Behind { leader, ref members } => {
                 args.leader(leader).member("member", members[0]).text("n", &members.len()).list(members);
                 let message = if members.len() == 1 { key!("status.one-behind") } else { key!("status.behind") };
-                say(message, why!("answer.behind?", "answer.behind", Raft(Rule::ConsistencyCheck), CATCHING_UP)).read_as(key!("status.behind"))
+                new_statement(message, why!("answer.behind?", "answer.behind", Raft(Rule::ConsistencyCheck), CATCHING_UP)).with_gist_message(key!("status.behind"))
             }
             Self::AppendRejected { member, leader, index, expected, found, is_empty } => {
                 args.member("member", member).leader(leader).text("index", &index).text("term", &expected);
                 let rule = Raft(Rule::ConsistencyCheck);
                 let statement = if is_empty {
-                    say(key!("status.rejects-empty"), why!("answer.rejects-empty?", "answer.rejects-empty", rule, CATCHING_UP))
+                    new_statement(key!("status.rejects-empty"), why!("answer.rejects-empty?", "answer.rejects-empty", rule, CATCHING_UP))
                 } else if let Some(found) = found {
                     args.text("old", &found);
-                    say(key!("status.rejects-conflict"), why!("answer.rejects?", "answer.rejects-conflict", rule, DIFFERENT_LOGS))
+                    new_statement(key!("status.rejects-conflict"), why!("answer.rejects?", "answer.rejects-conflict", rule, DIFFERENT_LOGS))
                 } else {
-                    say(key!("status.rejects-gap"), why!("answer.rejects?", "answer.rejects-gap", rule, CATCHING_UP))
+                    new_statement(key!("status.rejects-gap"), why!("answer.rejects?", "answer.rejects-gap", rule, CATCHING_UP))
                 };
-                statement.read_as(key!("status.rejects-gap")).per(Instance::Mismatch(index))
+                statement.with_gist_message(key!("status.rejects-gap")).with_instance(Instance::Mismatch(index))
             }
-            Self::BacksUp { leader, member, next } => {
-                args.leader(leader).member("member", member).text("index", &next);
-                say(key!("status.backs-up"), why!("answer.backs-up?", "answer.backs-up", Raft(Rule::ConsistencyCheck), DIFFERENT_LOGS))
-                    .per(Instance::Mismatch(next))
+            Self::NextIndexLowered { leader, member, next_index } => {
+                args.leader(leader).member("member", member).text("index", &next_index);
+                new_statement(key!("status.backs-up"), why!("answer.backs-up?", "answer.backs-up", Raft(Rule::ConsistencyCheck), DIFFERENT_LOGS))
+                    .with_instance(Instance::Mismatch(next_index))
             }
             Self::Truncated { member, leader, from, to } => {
                 args.member("member", member).leader(leader).text("index", &from).text("entries", &entry_range_text(Some((from, to))));
-                let answer = if is_safe(args.session) {
+                let answer = if safety_properties_hold(args.session) {
                     why!("answer.truncates?", "answer.truncates", Raft(Rule::TruncateOnConflict), DIFFERENT_LOGS)
                 } else {
                     why!("answer.truncates?", "answer.truncates-unsafe", Raft(Rule::TruncateOnConflict), DIFFERENT_LOGS)
                 };
-                say(key!("status.truncates"), answer).per(Instance::Mismatch(from))
+                new_statement(key!("status.truncates"), answer).with_instance(Instance::Mismatch(from))
             }
         }
     }
@@ -106,7 +106,7 @@ impl Facts<'_> {
         Some(RepairClaim::Restarted {
             member,
             term: node.term(),
-            last: node.last_index(),
+            last_index: node.last_index(),
         })
     }
 
@@ -140,10 +140,10 @@ impl Facts<'_> {
                 // A late rejection is no news if the follower has caught up meanwhile.
                 let matches = |it: &Node| it.term_at(prev_index) == node.term_at(prev_index);
                 (!node_of(self.world, follower).is_some_and(matches)).then_some(
-                    RepairClaim::BacksUp {
+                    RepairClaim::NextIndexLowered {
                         leader: member,
                         member: follower,
-                        next: next_index,
+                        next_index: next_index,
                     },
                 )
             }

@@ -2,7 +2,9 @@
 
 use crate::explanations::narrator::context::{ClientRequest, Facts};
 use crate::explanations::narrator::placeholders::Placeholders;
-use crate::explanations::narrator::statement::{CLIENT, LEADER, Statement, Stop, say, why};
+use crate::explanations::narrator::statement::{
+    CLIENT, LEADER, Statement, StopPolicy, new_statement, why,
+};
 use crate::facts::entries::latest_election;
 use crate::facts::reachability::reachable_members;
 use crate::facts::readiness::will_commit_writes;
@@ -59,24 +61,24 @@ impl WriteClaim {
         match *self {
             Self::Sending(write) => {
                 args.request(write);
-                say(key!("status.sending"), why!("answer.sending?", "answer.sending", LEADER, ANY_MEMBER)).about_request(write)
+                new_statement(key!("status.sending"), why!("answer.sending?", "answer.sending", LEADER, ANY_MEMBER)).about_request(write)
             }
             Self::Forwarded { write, leader } => {
                 args.request(write).leader(leader);
-                say(key!("status.forwarding"), why!("answer.forwarding?", "answer.forwarding", LEADER, ANY_MEMBER))
-                    .read_as(key!("status.sending")).stop(Stop::Always).about_request(write)
+                new_statement(key!("status.forwarding"), why!("answer.forwarding?", "answer.forwarding", LEADER, ANY_MEMBER))
+                    .with_gist_message(key!("status.sending")).with_stop_policy(StopPolicy::Always).about_request(write)
             }
             Self::SentToDownMember(write) => {
                 args.request(write);
-                say(key!("status.sent-to-down"), why!("answer.sent-to-down?", "answer.sent-to-down", CLIENT, ANY_MEMBER)).about_request(write)
+                new_statement(key!("status.sent-to-down"), why!("answer.sent-to-down?", "answer.sent-to-down", CLIENT, ANY_MEMBER)).about_request(write)
             }
             Self::Reconnecting(write) => {
                 args.request(write);
-                say(key!("status.member-down"), why!("answer.member-down?", "answer.member-down", CLIENT, ANY_MEMBER)).about_request(write)
+                new_statement(key!("status.member-down"), why!("answer.member-down?", "answer.member-down", CLIENT, ANY_MEMBER)).about_request(write)
             }
             Self::AwaitsLeader(write) => {
                 args.request(write);
-                say(key!("status.no-leader"), why!("answer.no-leader?", "answer.no-leader", LEADER, ANY_MEMBER)).about_request(write)
+                new_statement(key!("status.no-leader"), why!("answer.no-leader?", "answer.no-leader", LEADER, ANY_MEMBER)).about_request(write)
             }
             Self::Lost { write, cause } => describe_loss(cause, args.request(write)).about_request(write).warning(),
             Self::CanRetry { write, cause, leader } => {
@@ -85,11 +87,11 @@ impl WriteClaim {
                     DropCause::CutLinkToLeader(_) => why!("answer.retry?", "answer.retry-dropped", CLIENT, SPLIT_NETWORK),
                     _ => why!("answer.retry?", "answer.retry", CLIENT, LEADER_CRASHES),
                 };
-                say(key!("status.retry"), answer).about_request(write)
+                new_statement(key!("status.retry"), answer).about_request(write)
             }
             Self::GaveUp(write) => {
                 args.request(write);
-                say(key!("status.gave-up"), why!("answer.gave-up?", "answer.gave-up", CLIENT, ANY_MEMBER)).about_request(write)
+                new_statement(key!("status.gave-up"), why!("answer.gave-up?", "answer.gave-up", CLIENT, ANY_MEMBER)).about_request(write)
             }
             Self::Succeeded { write, entry, voters, has_deleted } => {
                 args.request(write).voters(voters);
@@ -99,7 +101,7 @@ impl WriteClaim {
                     None if voters <= 2 => key!("status.ok-from-all"),
                     None => key!("status.ok"),
                 };
-                say(message, why!("answer.ok?", "answer.ok", CLIENT, MAJORITY_COMMIT)).about_entry(entry).good()
+                new_statement(message, why!("answer.ok?", "answer.ok", CLIENT, MAJORITY_COMMIT)).about_entry(entry).good()
             }
         }
     }
@@ -110,17 +112,17 @@ fn describe_loss(cause: DropCause, args: &mut Placeholders) -> Statement {
     match cause {
         DropCause::CutLinkToLeader(leader) => {
             args.leader(leader);
-            say(key!("status.dropped"), why!("answer.dropped?", "answer.dropped", CLIENT, SPLIT_NETWORK))
+            new_statement(key!("status.dropped"), why!("answer.dropped?", "answer.dropped", CLIENT, SPLIT_NETWORK))
         }
         DropCause::SentToDeadLeader(leader) => {
             args.leader(leader);
-            say(key!("status.lost-crashed-leader"), why!("answer.lost?", "answer.lost-crashed-leader", CLIENT, LEADER_CRASHES))
+            new_statement(key!("status.lost-crashed-leader"), why!("answer.lost?", "answer.lost-crashed-leader", CLIENT, LEADER_CRASHES))
         }
         DropCause::SentToFormerLeader(leader) => {
             args.leader(leader);
-            say(key!("status.lost-former-leader"), why!("answer.lost?", "answer.lost-former-leader", CLIENT, ANY_MEMBER))
+            new_statement(key!("status.lost-former-leader"), why!("answer.lost?", "answer.lost-former-leader", CLIENT, ANY_MEMBER))
         }
-        DropCause::NoLeader | DropCause::Other => say(key!("status.lost"), why!("answer.lost?", "answer.lost", CLIENT, ANY_MEMBER)),
+        DropCause::NoLeader | DropCause::Other => new_statement(key!("status.lost"), why!("answer.lost?", "answer.lost", CLIENT, ANY_MEMBER)),
     }
 }
 

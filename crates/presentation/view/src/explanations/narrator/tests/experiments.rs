@@ -51,7 +51,7 @@ impl Student {
     fn request(&mut self, client: ClientId, command: ClientCommand) -> Vec<Action> {
         self.clients
             .set_value(client, format!("s{}", self.session.operations().len()));
-        let card = self.clients.card_for_requests(client, &[]);
+        let card = self.clients.card(client, &[]);
         card.check_endpoint(self.session.world()).unwrap();
         let request = command.to_request(&card.key, &card.input, card.letter());
         vec![Action::Request {

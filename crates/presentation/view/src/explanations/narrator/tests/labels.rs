@@ -82,7 +82,7 @@ impl Oracle<'_> {
         else {
             return assert_eq!(write.persisted_count, 0);
         };
-        let counted = if write.counts_disks {
+        let counted = if write.is_counted_from_disks {
             let on_disk = members_where(self.world, |it| {
                 it.persistent_state()
                     .entry(index)
@@ -128,7 +128,7 @@ impl Oracle<'_> {
             WriteState::Replicating => nodes(world)
                 .filter(has_it)
                 .any(|it| it.role() == Role::Leader),
-            WriteState::NoMajority => {
+            WriteState::NoQuorum => {
                 self.predict("no commit", id, |fork| {
                     fork.assert_never(3, |it| it.truth.committed_writes.contains(&id))
                 });
@@ -141,7 +141,7 @@ impl Oracle<'_> {
                         <= conf.voters.len()
             }
             WriteState::Uncommitted | WriteState::Committed => is_appended,
-            WriteState::Unknown | WriteState::CommittedLate => operation.returned.is_some(),
+            WriteState::Indeterminate | WriteState::CommittedLate => operation.returned.is_some(),
             WriteState::Discarded => return self.check_discarded(id),
             WriteState::RequestLost(cause) => return self.check_lost(operation, cause),
         };

@@ -25,7 +25,7 @@ impl Oracle<'_> {
         }
         let notes = Notes::new(self.session);
         for member in self.world.visible_members() {
-            if let Some(note) = notes.of(member) {
+            if let Some(note) = notes.member_note(member) {
                 self.check_log_note(member, notes.leader_of(member.id()), &note);
                 self.note("note ", note);
             }
@@ -67,24 +67,24 @@ impl Oracle<'_> {
             Note::Crashed => assert!(member.server().is_none() && !member.is_shut_down()),
 Note::ShutDown => assert!(member.server().is_none() && member.is_shut_down()),
             Note::Paused => assert!(member.settings().paused),
-            Note::CutOff(other) => assert!(node(world, other).role() == Role::Leader && !(world.connected(id, other) && world.connected(other, id))),
-            Note::Campaigns { pre, votes, voters } => {
-                assert_eq!(own().role(), if pre { Role::PreCandidate } else { Role::Candidate });
+            Note::Partitioned(other) => assert!(node(world, other).role() == Role::Leader && !(world.connected(id, other) && world.connected(other, id))),
+            Note::Campaigns { is_pre_vote, votes, voters } => {
+                assert_eq!(own().role(), if is_pre_vote { Role::PreCandidate } else { Role::Candidate });
                 assert!(voters.is_none_or(|it| it == own().conf().voters.len()));
                 let supporters = members_where(world, |it| {
                     let state = it.persistent_state().hard_state;
                     state.term != own().term() || state.vote == Some(id)
                 });
-                assert!(pre || votes <= supporters.len());
+                assert!(is_pre_vote || votes <= supporters.len());
             }
-            Note::Votes { candidate, pre, verdict, candidate_last, own_last, .. } => {
+            Note::Votes { candidate, is_pre_vote, verdict, candidate_last, own_last, .. } => {
                 let is_up_to_date = (candidate_last.1, candidate_last.0) >= (own_last.1, own_last.0);
                 assert_eq!(own_last.0, own().last_index());
                 assert!(node(world, candidate).term_at(candidate_last.0).is_none_or(|it| it == candidate_last.1));
                 match verdict {
                     VoteVerdict::Granted => {
                         assert!(is_up_to_date);
-                        self.assert_has_emitted(id, |it| matches!(*it, Event::VoteGranted { candidate: to, pre: is_pre, .. } if (to, is_pre) == (candidate, pre)));
+                        self.assert_has_emitted(id, |it| matches!(*it, Event::VoteGranted { candidate: to, pre: is_pre, .. } if (to, is_pre) == (candidate, is_pre_vote)));
                     }
                     VoteVerdict::Refused(why) => {
                         assert!(!(is_up_to_date && matches!(why, VoteRefusal::LogBehind { .. })));
@@ -93,7 +93,7 @@ Note::ShutDown => assert!(member.server().is_none() && member.is_shut_down()),
                 }
             }
             Note::HasVoted(candidate) => assert_eq!((own().vote(), own().term()), (Some(candidate), node(world, candidate).term())),
-            Note::Counts { index, acks: count, voters, own_term } => {
+            Note::AwaitsCommit { index, acks: count, voters, own_term } => {
                 let (node, counted) = (leader_node(world, id), acks(own(), index));
                 assert!(index > node.commit_index());
                 assert_eq!((count, voters), (node.conf().voters.iter().filter(|it| counted.contains(it)).count(), node.conf().voters.len()));
@@ -118,18 +118,18 @@ Note::ShutDown => assert!(member.server().is_none() && member.is_shut_down()),
                     self.assert_has_emitted(id, |it| *it == Event::Truncated { from, to });
                 }
             }
-            Note::InFlight { flight, previous, last, previous_next } => {
-                assert!(incoming.any(|it| it.0 == flight && matches!(it.1, Message::AppendRequest { prev_index, prev_term, entries, .. }
+            Note::InFlight { message_id, previous, last, previous_next_index } => {
+                assert!(incoming.any(|it| it.0 == message_id && matches!(it.1, Message::AppendRequest { prev_index, prev_term, entries, .. }
                     if (*prev_index, *prev_term) == previous && prev_index.0 + entries.len() as u64 == last.0)));
-                if let Some(next) = previous_next {
+                if let Some(next) = previous_next_index {
                     self.assert_has_emitted(leader.unwrap().id(), |it| *it == Event::Mismatched { node: id, prev_index: next.prev(), next_index: previous.0.next() });
                 }
             }
             Note::Snapshot { index, is_installed: true } => assert_eq!(own().snapshot_index(), index),
             Note::Snapshot { index, .. } => assert!(incoming.any(|it| matches!(it.1, Message::SnapshotRequest { snapshot } if snapshot.index == index))),
-            Note::Matches { index, extra } => {
+            Note::Matches { index, extra_last_index } => {
                 assert_matches_up_to(index);
-                assert!(extra.is_none_or(|it| it == own().last_index() && leader.unwrap().last_index() == index));
+                assert!(extra_last_index.is_none_or(|it| it == own().last_index() && leader.unwrap().last_index() == index));
             }
         }
     }

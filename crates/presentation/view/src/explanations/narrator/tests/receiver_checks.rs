@@ -55,7 +55,7 @@ impl Oracle<'_> {
             let mut past = self.session.clone();
             past.seek_step(self.session.steps() - 1);
             let (before, after) = (node(past.world(), sent.to), node(self.world, sent.to));
-            let mut expected = if card.remark.is_some() {
+            let mut expected = if card.not_reached_reason.is_some() {
                 assert_eq!(before.last_index(), after.last_index());
                 assert!(after.vote().is_none() || after.vote() == before.vote());
                 Vec::new()

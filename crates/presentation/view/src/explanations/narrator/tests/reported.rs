@@ -68,8 +68,8 @@ impl CheckedRun {
 
     fn details(&self, topic: Topic) -> String {
         let why = explain(&self.session, topic);
-        why.chain.iter().fold(plain(&why.question), |all, it| {
-            all + "\n" + &plain(&it.sentence)
+        why.reasons.iter().fold(plain(&why.question), |all, it| {
+            all + "\n" + &plain(&it.text)
         })
     }
 }
@@ -324,7 +324,7 @@ fn commit_is_counted_among_the_voters_of_its_time() {
         .iter()
         .find(|it| it.request().is_some())
         .unwrap();
-    let answer = crate::explanations::narrator::answer_for_commit_with(
+    let answer = crate::explanations::narrator::answer_for_commit(
         &run.session,
         Topic::Operation(put.id),
         crate::explanations::narrator::EntryNaming::Value,

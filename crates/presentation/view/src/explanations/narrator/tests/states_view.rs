@@ -96,7 +96,7 @@ impl Oracle {
             let taken = view
                 .arrows
                 .iter()
-                .filter(|it| it.taken.is_some())
+                .filter(|it| it.just_taken_term.is_some())
                 .map(|it| it.transition);
             let name = |it| format!("{it:?}");
             let taken =
@@ -121,7 +121,7 @@ impl Oracle {
                 expected.started
             );
             assert_eq!(
-                part(SegmentKind::Led).map(|it| it.from.step),
+                part(SegmentKind::Leadership).map(|it| it.from.step),
                 expected.elected.map(|it| it.0)
             );
             assert!(bar.segments.iter().all(|it| it.rect.width() >= 12.0));
@@ -130,7 +130,7 @@ impl Oracle {
             };
             let name = world.member(leader).unwrap().name();
             assert!(
-                part(SegmentKind::Led)
+                part(SegmentKind::Leadership)
                     .unwrap()
                     .description
                     .ends_with(&format!("{name} leads"))
@@ -141,12 +141,12 @@ impl Oracle {
             );
             let mut tails = view
                 .terms
-                .tails
+                .stale_leader_spans
                 .iter()
                 .filter(|it| (it.term, it.member) == (expected.term, leader));
             let has_tail = tails.any(|it| it.description.contains("still acts"));
             assert_eq!(has_tail, leads && !is_last);
-            assert!(part(SegmentKind::Vacant).map_or(leads || !is_last, |_| !leads));
+            assert!(part(SegmentKind::Leaderless).map_or(leads || !is_last, |_| !leads));
             self.seen.extend(has_tail.then(|| "tail".to_owned()));
         }
         // A term in which the vote is called split never gets a leader.

@@ -57,7 +57,7 @@ pub static EXPERIMENTS: &[Experiment] = &[
         steps: &[
             reach(key!("experiment.write-and-hold"), Forwarding),
             observe(key!("experiment.crash-early"), LostWithLeader),
-            reach(key!("experiment.write-again"), OnMajority),
+            reach(key!("experiment.write-again"), PersistedOnMajority),
             observe(key!("experiment.crash-late"), SurvivedLeader),
         ],
         conclusion: key!("experiment.mid-write.end"),
@@ -120,7 +120,7 @@ pub static EXPERIMENTS: &[Experiment] = &[
         setup: Vec::new,
         steps: &[
             observe(key!("experiment.write"), Succeeds(Write, Situation::WithDown(0))),
-            observe(key!("experiment.cut-power"), PowerCut).with_button(key!("experiment.cut-power-button"), crash_all),
+            observe(key!("experiment.cut-power"), AllMembersDown).with_button(key!("experiment.cut-power-button"), crash_all),
             reach(key!("experiment.restart-all"), Down(0)),
             observe(key!("experiment.read-back"), Succeeds(Read, Situation::WithDown(0))),
         ],

@@ -36,7 +36,7 @@ pub(super) enum State {
     /// A put is in flight from a follower to the leader.
     Forwarding,
     /// A put is on the disks of a majority, but the leader that appended it hasn't committed it yet.
-    OnMajority,
+    PersistedOnMajority,
 }
 
 /// A goal that is found in the past, and also completes the states before it.
@@ -52,7 +52,7 @@ pub(super) enum Observation {
     /// The leader crashed between appending a put and committing it, and a later leader committed it.
     SurvivedLeader,
     /// All members were down at once.
-    PowerCut,
+    AllMembersDown,
 }
 
 /// The part of a run that an experiment has accounted for.
@@ -132,7 +132,7 @@ impl<'a> Progress<'a> {
 
     /// Returns the oldest new put that can still succeed.
     pub fn pending_put(&self) -> Option<&'a WriteView> {
-        self.new_puts().find(|it| is_on_its_way(it))
+        self.new_puts().find(|it| is_in_flight(it))
     }
 
     /// Returns whether a request is of the given kind, and its member has been in the situation while it was pending.
@@ -147,17 +147,17 @@ impl<'a> Progress<'a> {
             .periods
             .partition_point(|it| it.since <= header.sent_at)
             - 1;
-        let end = self.end_of(header.operation);
+        let end = self.response_time(header.operation);
         header.command == command
             && (command == ClientCommand::Write || header.key == self.key)
             && self.periods[first..]
                 .iter()
-                .all(|it| it.since >= end || it.puts_in(situation, header.via))
+                .all(|it| it.since >= end || it.matches_situation(situation, header.via))
     }
 
     fn holds(&self, state: State, is_paused: bool) -> bool {
         let (world, faults) = (self.session.world(), self.faults());
-        let mut pending = self.new_puts().filter(|it| is_on_its_way(it));
+        let mut pending = self.new_puts().filter(|it| is_in_flight(it));
         let leader = leader_with_quorum(world).map(|it| it.id());
         match state {
             State::Paused => is_paused,
@@ -165,8 +165,8 @@ impl<'a> Progress<'a> {
             State::Split(sizes) => faults.has_sides(sizes),
             State::Writing => pending.next().is_some(),
             State::Racing => pending.any(|put| {
-                self.rivals(put)
-                    .any(|it| is_on_its_way(it) || has_succeeded(it))
+                self.concurrent_puts(put)
+                    .any(|it| is_in_flight(it) || has_succeeded(it))
             }),
             State::Forwarding => pending.any(|put| {
                 let mut packets = world.messages_in_flight().map(|(_, it)| &*it.payload);
@@ -175,10 +175,10 @@ impl<'a> Progress<'a> {
                         && it.carries_request(put.operation)
                 })
             }),
-            State::OnMajority => pending.any(|put| {
+            State::PersistedOnMajority => pending.any(|put| {
                 let outcome = EntryId::of_write(self.session, put.operation).map(|it| it.1);
                 put.state == WriteState::Replicating
-                    && !put.counts_disks
+                    && !put.is_counted_from_disks
                     && matches!(outcome, Some(EntryOutcome::Certain(_)))
             }),
         }
@@ -196,8 +196,8 @@ impl<'a> Progress<'a> {
                 let found = self.new_requests().filter(|it| {
                     has_response(it.header().response) && self.matches(it, command, situation)
                 });
-                let request = found.min_by_key(|it| self.end_of(it.header().operation))?;
-                let time = self.end_of(request.header().operation);
+                let request = found.min_by_key(|it| self.response_time(it.header().operation))?;
+                let time = self.response_time(request.header().operation);
                 match request {
                     RequestView::Write(put) => (put, time),
                     RequestView::Read(read) => {
@@ -215,7 +215,7 @@ impl<'a> Progress<'a> {
                         .find_map(|put| {
                             Some((
                                 put,
-                                self.rivals(put)
+                                self.concurrent_puts(put)
                                     .find(|it| has_succeeded(it) && index(it) > index(put))?,
                             ))
                         })?;
@@ -226,7 +226,7 @@ impl<'a> Progress<'a> {
                         it.key == second.key && it.state.is_committed() && index(it) > index(second)
                     })
                     .max_by_key(|it| index(it));
-                (second, self.end_of(second.operation))
+                (second, self.response_time(second.operation))
             }
             Observation::LostWithLeader => self.new_puts().find_map(|put| match put.state {
                 WriteState::RequestLost(DropCause::SentToDeadLeader(leader)) => {
@@ -237,7 +237,7 @@ impl<'a> Progress<'a> {
             Observation::SurvivedLeader => self
                 .new_puts()
                 .find_map(|put| Some((put, self.commit_after_crash(put)?)))?,
-            Observation::PowerCut => {
+            Observation::AllMembersDown => {
                 let members = self.session.options().members;
                 let mut cuts = self.periods.iter().filter(|it| it.down.len() == members);
                 return cuts.find(|it| it.since >= self.since).map(|it| it.since);
@@ -249,12 +249,12 @@ impl<'a> Progress<'a> {
     }
 
     /// Returns the other client's puts of the same key that were pending together with `put`.
-    fn rivals(&self, put: &WriteView) -> impl Iterator<Item = &'a WriteView> {
+    fn concurrent_puts(&self, put: &WriteView) -> impl Iterator<Item = &'a WriteView> {
         self.new_puts().filter(move |other| {
             other.client != put.client
                 && other.key == put.key
-                && other.sent_at < self.end_of(put.operation)
-                && put.sent_at < self.end_of(other.operation)
+                && other.sent_at < self.response_time(put.operation)
+                && put.sent_at < self.response_time(other.operation)
         })
     }
 
@@ -285,7 +285,7 @@ impl<'a> Progress<'a> {
     }
 
     /// Returns the time of a request's response, or the end of time while it is pending.
-    fn end_of(&self, id: OperationId) -> SimTime {
+    fn response_time(&self, id: OperationId) -> SimTime {
         let returned =
             find_operation(self.session.operations(), id).and_then(|it| it.returned.as_ref());
         returned.map_or(SimTime(u64::MAX), |(at, _)| *at)
@@ -293,7 +293,7 @@ impl<'a> Progress<'a> {
 }
 
 /// Returns whether a put is pending and can still succeed.
-pub(super) fn is_on_its_way(put: &WriteView) -> bool {
+pub(super) fn is_in_flight(put: &WriteView) -> bool {
     put.response == Response::Waiting
         && !matches!(
             put.state,

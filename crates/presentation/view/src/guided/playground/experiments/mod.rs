@@ -14,7 +14,7 @@ pub use prompts::ExperimentPrompt;
 use super::new_cluster_with_version;
 use crate::text::course::{CourseLesson, LessonLink, lesson_link};
 use goals::Goal::{self, Holds, Observed};
-use goals::Observation::{LostWithLeader, PowerCut, SurvivedLeader};
+use goals::Observation::{AllMembersDown, LostWithLeader, SurvivedLeader};
 use goals::State::{Down, Split};
 use quorum_cluster::{Action, EtcdVersion, World};
 use quorum_timeline::Session;
@@ -90,7 +90,7 @@ impl Experiment {
         goals.any(|goal| {
             matches!(
                 goal,
-                Holds(Down(_)) | Observed(LostWithLeader | SurvivedLeader | PowerCut)
+                Holds(Down(_)) | Observed(LostWithLeader | SurvivedLeader | AllMembersDown)
             )
         })
     }

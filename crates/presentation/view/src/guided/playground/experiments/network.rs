@@ -52,7 +52,7 @@ impl FaultPeriod {
             })
     }
 
-    pub fn puts_in(&self, situation: Situation, member: NodeId) -> bool {
+    pub fn matches_situation(&self, situation: Situation, member: NodeId) -> bool {
         match situation {
             Situation::Split(sizes) => self.down.is_empty() && self.has_sides(sizes),
             Situation::WithDown(count) => {

@@ -1,7 +1,7 @@
 //! Chooses an experiment's prompt: the instruction of its current step, or else the reason why that has to wait.
 
 use super::goals::Goal::{self, Holds, Observed};
-use super::goals::{Observation::*, Progress, State::*, is_on_its_way};
+use super::goals::{Observation::*, Progress, State::*, is_in_flight};
 use super::network::Situation;
 use super::{Experiment, Step};
 use crate::facts::reachability::{active_nodes, could_lead, leader_with_quorum};
@@ -142,15 +142,15 @@ fn choose_client(
             let is_pending = |request: &RequestView| {
                 request.header().response == Response::Waiting
                     && progress.matches(request, command, situation)
-                    && (!needs_leader || request.as_write().is_none_or(is_on_its_way))
+                    && (!needs_leader || request.as_write().is_none_or(is_in_flight))
             };
             (situation, progress.new_requests().any(is_pending))
         }
-        Holds(Forwarding | OnMajority) => {
+        Holds(Forwarding | PersistedOnMajority) => {
             let mut puts = progress.new_puts();
             (
                 unpartitioned,
-                puts.any(|it| is_on_its_way(it) || it.state == WriteState::Unknown),
+                puts.any(|it| is_in_flight(it) || it.state == WriteState::Indeterminate),
             )
         }
         Holds(Paused | Writing | Racing) => (unpartitioned, false),
@@ -159,7 +159,8 @@ fn choose_client(
     let leader = leader_with_quorum(world).map(|it| it.id());
     // The leader doesn't forward its own clients' writes.
     let is_suitable = |id: &NodeId| {
-        faults.puts_in(situation, *id) && (goal != Holds(Forwarding) || Some(*id) != leader)
+        faults.matches_situation(situation, *id)
+            && (goal != Holds(Forwarding) || Some(*id) != leader)
     };
     let has_quorum = active_nodes(world).any(|it| could_lead(world, it));
     let member = world.members().map(Member::id).find(is_suitable);
@@ -169,7 +170,7 @@ fn choose_client(
     if is_pending {
         return Err(Obstacle::PendingRequest);
     }
-    if matches!(goal, Holds(Forwarding | OnMajority))
+    if matches!(goal, Holds(Forwarding | PersistedOnMajority))
         && 2 * (faults.down.len() + 1) >= world.members().count()
     {
         return Err(Obstacle::TooManyDown);
@@ -232,7 +233,7 @@ fn instruct(step: &Step, client: ClientId, progress: &Progress) -> ExperimentPro
         Holds(Paused) | Observed(Raced) => Some(TourHighlight::Play),
         Holds(Down(0)) if down > 1 => Some(TourHighlight::Crash),
         Observed(LostWithLeader | SurvivedLeader) => Some(TourHighlight::Crash),
-        Holds(Down(_)) | Observed(PowerCut) => Some(TourHighlight::Power),
+        Holds(Down(_)) | Observed(AllMembersDown) => Some(TourHighlight::Power),
         Observed(Succeeds(ClientCommand::Read, _) | TimesOut(ClientCommand::Read, _)) => {
             Some(TourHighlight::Read(client))
         }

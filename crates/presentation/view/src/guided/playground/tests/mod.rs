@@ -60,7 +60,7 @@ impl Fixture {
 
     fn card(&mut self, client: ClientId) -> ClientCard {
         let writes: Vec<_> = self.writes().into_iter().map(RequestView::Write).collect();
-        self.clients.card_for_requests(client, &writes)
+        self.clients.card(client, &writes)
     }
 
     fn write(&mut self, client: ClientId) -> Result<(), String> {

@@ -46,7 +46,11 @@ fn meter_fills_in_order_of_arrival_and_disappears_after_the_commit() {
                 &narrate(&fixture.session),
                 &mut Default::default(),
             );
-        for label in frame.messages.into_iter().map(|flight| flight.label) {
+        for label in frame
+            .messages_in_flight
+            .into_iter()
+            .map(|flight| flight.label)
+        {
             if !label.is_empty() && !labels.contains(&label) {
                 labels.push(label);
             }
@@ -130,9 +134,9 @@ fn client_of_a_crashed_member_moves_within_its_side() {
     let mut fixture = Fixture::new(5);
     fixture.partition();
     fixture.write(B).unwrap();
-    assert_eq!(fixture.card(B).pending_at, None);
+    assert_eq!(fixture.card(B).pending_endpoint, None);
     fixture.crash(2);
-    assert!(fixture.card(B).is_waiting() && fixture.card(B).pending_at.is_some());
+    assert!(fixture.card(B).is_waiting() && fixture.card(B).pending_endpoint.is_some());
     // infra1 is equally near, but on the other side.
     assert_eq!(fixture.clients.endpoint(B), NodeId(3));
 }
@@ -303,7 +307,7 @@ fn write_without_a_quorum_commits_after_its_timeout() {
     let button = crash_button(&fixture.session);
     assert_eq!(button, CrashButton::Restart(NodeId(4)));
     fixture.write(A).unwrap();
-    fixture.step_until_state("ann", WriteState::Unknown);
+    fixture.step_until_state("ann", WriteState::Indeterminate);
     fixture.restart(4);
     fixture.step_until_state("ann", WriteState::CommittedLate);
     let state = fixture.find_write("ann").state_text();

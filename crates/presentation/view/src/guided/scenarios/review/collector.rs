@@ -26,7 +26,7 @@ struct OpenCommand {
     result: Option<Result<(), ClientError>>,
     changes_members: bool,
     /// The index of the command among the current step's facts, if it began in this step.
-    fact: Option<usize>,
+    fact_index: Option<usize>,
 }
 
 #[derive(Default)]
@@ -43,7 +43,7 @@ pub(super) struct FactCollector {
     open_requests: Vec<(OperationId, Progress)>,
     /// The end of each log, and the facts about the cluster's state, when the step began.
     log_ends: Vec<(NodeId, LogEnd)>,
-    state: Vec<Fact>,
+    state_facts: Vec<Fact>,
     /// The members that were catching up when the step began.
     catching_up: Vec<NodeId>,
 }
@@ -232,7 +232,7 @@ impl FactCollector {
             call: None,
             result: None,
             changes_members: false,
-            fact: Some(self.facts.len()),
+            fact_index: Some(self.facts.len()),
         });
         self.facts.push(Fact::Command(text.to_owned(), None));
     }
@@ -248,8 +248,13 @@ impl FactCollector {
         state.extend(held_messages(world));
         // A cluster that has only just started needs no remark.
         if session.steps() > 0 {
-            facts.extend(state.iter().filter(|it| !self.state.contains(it)).cloned());
-            self.state = state;
+            facts.extend(
+                state
+                    .iter()
+                    .filter(|it| !self.state_facts.contains(it))
+                    .cloned(),
+            );
+            self.state_facts = state;
         }
         if let Some(leader) = self.heartbeat_sender.take().filter(|_| facts.is_empty()) {
             facts.push(Fact::Heartbeats(leader));
@@ -273,7 +278,7 @@ impl FactCollector {
         self.commands.retain_mut(|command| {
             let is_running = world.programs().any(|it| it.client == command.client);
             let fact = Fact::Command(command.text.clone(), command.result.filter(|_| !is_running));
-            match command.fact.take() {
+            match command.fact_index.take() {
                 Some(index) => self.facts[index] = fact,
                 None if !is_running => self.facts.push(fact),
                 None => {}
@@ -303,7 +308,7 @@ impl FactCollector {
             };
             // After the commit, only an error is news.
             let is_committed = matches!(reported.write, Some(WriteProgress::Committed(..)));
-            let is_news = if is_committed {
+            let is_new = if is_committed {
                 progress.has_failed
             } else {
                 let is_left = matches!(
@@ -312,11 +317,8 @@ impl FactCollector {
                 );
                 progress != reported || has_restart && is_left
             };
-            self.facts.extend(is_news.then_some(Fact::Request(
-                id,
-                progress,
-                reported.has_returned,
-            )));
+            self.facts
+                .extend(is_new.then_some(Fact::Request(id, progress, reported.has_returned)));
             open.push((id, progress));
         }
         open.retain(|(_, it)| {

@@ -53,7 +53,7 @@ impl BlockReview {
 
     /// Returns the review with the line numbers that its problems have in a file, below so many other lines.
     #[must_use]
-    pub fn moved_down(mut self, lines: usize) -> BlockReview {
+    pub fn with_line_offset(mut self, lines: usize) -> BlockReview {
         let warnings = self.steps.iter_mut().flat_map(|it| &mut it.warnings);
         for problem in warnings.chain(&mut self.errors) {
             problem.line.iter_mut().for_each(|it| it.0 += lines);
@@ -80,7 +80,7 @@ pub struct Reviewer {
     loader: ScriptLoader,
     review: BlockReview,
     /// The number and the first line of the current step.
-    number: usize,
+    step_number: usize,
     line: usize,
     /// The text that the reader sees during the current step; empty in the setup.
     caption: String,
@@ -114,7 +114,7 @@ impl Reviewer {
                 title,
                 ..BlockReview::default()
             },
-            number: usize::from(is_one_step),
+            step_number: usize::from(is_one_step),
             line: runner.line(),
             seen_events: runner.session().trace().len(),
             facts: FactCollector::default(),
@@ -166,7 +166,7 @@ impl Reviewer {
             self.facts
                 .observe_given_logs(session.world(), note.flatten());
         } else {
-            self.facts.is_past_setup = self.number > 0;
+            self.facts.is_past_setup = self.step_number > 0;
             for event in session.trace().iter_from(self.seen_events) {
                 self.facts.observe(event, runner);
                 self.warnings.observe(event, runner, &self.caption);
@@ -188,13 +188,13 @@ impl Reviewer {
 
     /// Moves on to the step that has `line`, past any steps without statements.
     fn begin_steps_up_to(&mut self, line: usize) {
-        while let Some(next) = self.loader.runner.outline().steps.get(self.number)
+        while let Some(next) = self.loader.runner.outline().steps.get(self.step_number)
             && next.line <= line
         {
             let first_line = next.line;
             self.caption = join_comments(&next.caption, &|it| it.text(&self.loader.text));
             self.finish_step();
-            (self.number, self.line) = (self.number + 1, first_line);
+            (self.step_number, self.line) = (self.step_number + 1, first_line);
         }
     }
 
@@ -202,11 +202,11 @@ impl Reviewer {
         let session = self.loader.runner.session();
         let facts = self.facts.finish_step(session);
         let has_failed = !self.review.errors.is_empty();
-        if facts.is_empty() && (self.number == 0 || has_failed) {
+        if facts.is_empty() && (self.step_number == 0 || has_failed) {
             return;
         }
         self.review.steps.push(StepReview {
-            number: self.number,
+            number: self.step_number,
             line: self.line,
             outcome: outcome::describe(&facts, session),
             warnings: Vec::new(),

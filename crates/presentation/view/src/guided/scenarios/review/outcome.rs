@@ -27,7 +27,9 @@ const NO_DETAIL: Detail<'static> = ("", &"");
 pub(super) fn describe(facts: &[Fact], session: &Session) -> String {
     let names = Names::from_world(session.world());
     let sentences = |facts: &[Fact]| -> Vec<String> {
-        let sentences = facts.iter().filter_map(|it| sentence(it, session, &names));
+        let sentences = facts
+            .iter()
+            .filter_map(|it| describe_fact(it, session, &names));
         sentences.collect()
     };
     let all = match facts.len().saturating_sub(2 * KEPT_SENTENCES) {
@@ -45,13 +47,14 @@ pub(super) fn describe(facts: &[Fact], session: &Session) -> String {
     all.join(" ")
 }
 
-fn sentence(fact: &Fact, session: &Session, names: &Names) -> Option<String> {
-    let about = |ids: &[NodeId], detail: Detail<'_>, [one, many]: [Key; 2]| {
+fn describe_fact(fact: &Fact, session: &Session, names: &Names) -> Option<String> {
+    let describe_members = |ids: &[NodeId], detail: Detail<'_>, [one, many]: [Key; 2]| {
         let members = names.comma_separated(ids);
         let key = if ids.len() == 1 { one } else { many };
         tr_with(key, &[("members", &members), detail])
     };
-    let about_one = |id: &NodeId, detail: Detail<'_>, key: Key| about(&[*id], detail, [key; 2]);
+    let describe_member =
+        |id: &NodeId, detail: Detail<'_>, key: Key| describe_members(&[*id], detail, [key; 2]);
     Some(match fact {
         Fact::GivenLogs(term, None) => tr!("review.given-logs", term = term),
         Fact::GivenLogs(term, Some(note)) => {
@@ -61,12 +64,12 @@ fn sentence(fact: &Fact, session: &Session, names: &Names) -> Option<String> {
             let text = names.plain_text(&names.describe_with_cause(session, event)?.spans);
             format!("{}.", text.trim_end_matches('.'))
         }
-        Fact::Crashed(ids) => about(
+        Fact::Crashed(ids) => describe_members(
             ids,
             NO_DETAIL,
             [key!("review.crashed"), key!("review.crashed-many")],
         ),
-        Fact::Restarted(ids) => about(
+        Fact::Restarted(ids) => describe_members(
             ids,
             NO_DETAIL,
             [key!("review.restarted"), key!("review.restarted-many")],
@@ -79,7 +82,7 @@ fn sentence(fact: &Fact, session: &Session, names: &Names) -> Option<String> {
             } else {
                 key!("review.won")
             };
-            let mut text = about_one(id, ("term", term), key);
+            let mut text = describe_member(id, ("term", term), key);
             if let Some(votes) = votes {
                 text.push(' ');
                 text += &tr!(
@@ -91,9 +94,11 @@ fn sentence(fact: &Fact, session: &Session, names: &Names) -> Option<String> {
             }
             text
         }
-        Fact::LostElection(id, term) => about_one(id, ("term", term), key!("review.lost")),
-        Fact::SteppedDown(id) => about_one(id, NO_DETAIL, key!("review.stepped-down")),
-        Fact::AlreadyLeads(id, term) => about_one(id, ("term", term), key!("review.already-leads")),
+        Fact::LostElection(id, term) => describe_member(id, ("term", term), key!("review.lost")),
+        Fact::SteppedDown(id) => describe_member(id, NO_DETAIL, key!("review.stepped-down")),
+        Fact::AlreadyLeads(id, term) => {
+            describe_member(id, ("term", term), key!("review.already-leads"))
+        }
         Fact::Request(id, progress, is_response_known) => {
             let operation = find_operation(session.operations(), *id)?;
             let outcome = operation.returned.as_ref().map(|it| &it.1);
@@ -124,54 +129,58 @@ fn sentence(fact: &Fact, session: &Session, names: &Names) -> Option<String> {
         Fact::Command(text, Some(Err(error))) => {
             tr!("review.failed", request = text, error = error)
         }
-        Fact::CaughtUp(ids) => about(
+        Fact::CaughtUp(ids) => describe_members(
             ids,
             NO_DETAIL,
             [key!("review.caught-up"), key!("review.caught-up-many")],
         ),
-        Fact::Candidates(ids, term) => about(
+        Fact::Candidates(ids, term) => describe_members(
             ids,
             ("term", term),
             [key!("review.candidate"), key!("review.candidates")],
         ),
-        Fact::PreCandidates(ids, term) => about(
+        Fact::PreCandidates(ids, term) => describe_members(
             ids,
             ("term", term),
             [key!("review.pre-candidate"), key!("review.pre-candidates")],
         ),
-        Fact::StaleLeader(id, term) => about_one(id, ("term", term), key!("review.stale-leader")),
-        Fact::CatchingUp(ids) => about(
+        Fact::StaleLeader(id, term) => {
+            describe_member(id, ("term", term), key!("review.stale-leader"))
+        }
+        Fact::CatchingUp(ids) => describe_members(
             ids,
             NO_DETAIL,
             [key!("review.catching-up"), key!("review.catching-up-many")],
         ),
-        Fact::Votes(ids, candidate) => about(
+        Fact::Votes(ids, candidate) => describe_members(
             ids,
             ("candidate", &names.member(*candidate)),
             [key!("review.voted"), key!("review.voted-many")],
         ),
-        Fact::RefusedVote(ids, candidate) => about(
+        Fact::RefusedVote(ids, candidate) => describe_members(
             ids,
             ("candidate", &names.member(*candidate)),
             [key!("review.refused"), key!("review.refused-many")],
         ),
-        Fact::LeaderWithoutQuorum(id) => about_one(id, NO_DETAIL, key!("review.no-quorum")),
-        Fact::RejectedAppend(ids) => about(
+        Fact::LeaderWithoutQuorum(id) => describe_member(id, NO_DETAIL, key!("review.no-quorum")),
+        Fact::RejectedAppend(ids) => describe_members(
             ids,
             NO_DETAIL,
             [key!("review.rejected"), key!("review.rejected-many")],
         ),
-        Fact::Truncated(ids, index) => about(
+        Fact::Truncated(ids, index) => describe_members(
             ids,
             ("index", index),
             [key!("review.truncated"), key!("review.truncated-many")],
         ),
-        Fact::NoCommitInTerm(id) => about_one(id, NO_DETAIL, key!("review.no-commit-in-term")),
+        Fact::NoCommitInTerm(id) => {
+            describe_member(id, NO_DETAIL, key!("review.no-commit-in-term"))
+        }
         Fact::Held { heartbeats, others } => {
             tr!("review.held", heartbeats = heartbeats, others = others)
         }
         Fact::NoLeader => tr!("review.no-leader").to_owned(),
-        Fact::Heartbeats(id) => about_one(id, NO_DETAIL, key!("review.heartbeats")),
+        Fact::Heartbeats(id) => describe_member(id, NO_DETAIL, key!("review.heartbeats")),
     })
 }
 
@@ -248,7 +257,7 @@ fn describe_read(request: &str, outcome: Option<&Outcome>) -> String {
         Some(Outcome::Failed(error)) => {
             return tr!("review.failed", request = request, error = error);
         }
-        Some(Outcome::Answered(answer)) => match &answer.body {
+        Some(Outcome::Answered(call_response)) => match &call_response.body {
             CallResponseBody::Store(response)
                 if let ResponseBody::Range(range) = &response.body =>
             {

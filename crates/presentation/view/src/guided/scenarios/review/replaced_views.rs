@@ -1,7 +1,7 @@
 //! Finds the `view` lines that no step shows, because a later one replaces them.
 
 use super::super::ScriptProblem;
-use crate::text::wording::Wording;
+use crate::text::wording::ToLocalizedString;
 use quorum_base::phrase;
 use quorum_script::{Outline, ViewLine};
 

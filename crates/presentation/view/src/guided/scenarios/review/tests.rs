@@ -372,7 +372,7 @@ fn outcomes_of_random_blocks_agree_with_the_engine() {
             .unwrap();
         for step in BlockReview::of(&text).steps {
             run.session
-                .seek_position(run.outline.end_of(step.number - 1));
+                .seek_position(run.captioned_timeline.end_of(step.number - 1));
             for sentence in step.outcome.split_inclusive(". ") {
                 if let Some((kind, holds)) = check_sentence(sentence.trim(), &run.session) {
                     assert!(holds, "{text}\nstep {}: {sentence}", step.number);

@@ -21,7 +21,7 @@ pub(super) struct Warning {
 #[derive(Clone, PartialEq, Eq, Debug)]
 enum WarningKind {
     /// Random timeouts elected `winner`. `can_replace` is whether `elect` does all that the statement does.
-    ChanceElection {
+    RandomElection {
         winner: String,
         can_replace: bool,
     },
@@ -39,7 +39,7 @@ pub(super) struct WarningCollector {
     /// The members whose current campaign a random timeout has started.
     random_campaigners: Vec<NodeId>,
     /// The newest leader, if chance has elected it.
-    chance_leader: Option<(NodeId, Warning)>,
+    randomly_elected_leader: Option<(NodeId, Warning)>,
     /// The members that are in the pre-vote of a `time-out` statement, with its line.
     forced_pre_votes: Vec<(NodeId, usize)>,
 }
@@ -106,13 +106,13 @@ impl WarningCollector {
         if role != Role::Leader {
             return;
         }
-        self.chance_leader = None;
+        self.randomly_elected_leader = None;
         if is_chosen || !self.random_campaigners.contains(&member) {
             return;
         }
         let warning = Warning {
             line: runner.line(),
-            kind: WarningKind::ChanceElection {
+            kind: WarningKind::RandomElection {
                 winner: world.display_name(member),
                 can_replace: kind.is_some_and(waits_only_for_leader),
             },
@@ -121,7 +121,7 @@ impl WarningCollector {
         if !is_named(member) && world.members().any(|it| is_named(it.id())) {
             self.warn(warning.line, warning.kind.clone());
         }
-        self.chance_leader = Some((member, warning));
+        self.randomly_elected_leader = Some((member, warning));
     }
 
     fn check_pre_vote(
@@ -175,7 +175,10 @@ impl WarningCollector {
         if runner
             .latest_statement()
             .is_some_and(|it| it.kind.chooses_election())
-            && let Some((_, warning)) = self.chance_leader.take().filter(|it| Some(it.0) == leader)
+            && let Some((_, warning)) = self
+                .randomly_elected_leader
+                .take()
+                .filter(|it| Some(it.0) == leader)
         {
             self.warn(warning.line, warning.kind);
         }
@@ -201,7 +204,7 @@ impl WarningCollector {
 impl Warning {
     pub fn describe(&self, script: &str) -> ScriptProblem {
         let (cause, fix) = match &self.kind {
-            WarningKind::ChanceElection {
+            WarningKind::RandomElection {
                 winner,
                 can_replace,
             } => {

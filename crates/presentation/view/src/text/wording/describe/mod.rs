@@ -95,7 +95,7 @@ impl Names {
             TraceEventKind::Violated(_)
                 if let Some(writes) = discarded_writes(session.checker()) =>
             {
-                out.push_text(writes.sentence);
+                out.push_text(writes.description);
             }
             TraceEventKind::Acted(ref action)
                 if let Some(action) = with_all_sides(action, session, event.step) =>
@@ -119,7 +119,7 @@ impl Names {
 
     /// Like [`Self::action_text`], for the start of a sentence. Only a client's name is capitalized: a member's or a
     /// worker's must keep its case.
-    pub fn action_sentence(&self, action: &Action) -> String {
+    pub fn capitalized_action_text(&self, action: &Action) -> String {
         let mut text = self.action_text(action);
         if let Action::Request { client, .. }
         | Action::Run { client, .. }
@@ -133,8 +133,8 @@ impl Names {
     }
 
     /// Converts rich text to plain text, replacing member spans with the members' names.
-    pub fn plain_text(&self, sentence: &[TextSpan]) -> String {
-        let texts = sentence.iter().map(|span| match span {
+    pub fn plain_text(&self, spans: &[TextSpan]) -> String {
+        let texts = spans.iter().map(|span| match span {
             TextSpan::Text(text) | TextSpan::Code(text) => text.clone(),
             TextSpan::Member(id, _) => self.member(*id),
         });
@@ -331,7 +331,7 @@ impl<'a> SpanBuilder<'a> {
             TraceEventKind::Returned {
                 client, outcome, ..
             } => {
-                let (key, reply) = match outcome {
+                let (key, response_text) = match outcome {
                     Outcome::Answered(response) => match response_lines(response) {
                         lines if lines.is_empty() => (key!("said.answered-nothing"), String::new()),
                         lines => (key!("said.answered"), lines.join(" ")),
@@ -340,7 +340,7 @@ impl<'a> SpanBuilder<'a> {
                 };
                 let args = [
                     ("client", MemberOrClient(Address::Client(*client))),
-                    ("answer", Code(&reply)),
+                    ("answer", Code(&response_text)),
                 ];
                 self.push_tr(key, &args);
                 return Some(true);

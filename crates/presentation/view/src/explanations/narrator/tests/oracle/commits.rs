@@ -54,7 +54,7 @@ impl Oracle<'_> {
                 leader,
                 term,
                 entry,
-                ref own,
+                ref current_term_entry,
                 has_majority,
             } => {
                 let acked = acks(node(world, leader), entry.index);
@@ -64,7 +64,7 @@ impl Oracle<'_> {
                 );
                 self.assert_uncommitted_at(leader, entry);
                 assert!(entry.term < term && is_leader_of(world, leader, term));
-                if let Some((index, acks)) = own {
+                if let Some((index, acks)) = current_term_entry {
                     self.check_needs(leader, entry.index, *index, acks);
                 } else {
                     let node = node(world, leader);

@@ -51,7 +51,7 @@ impl Oracle<'_> {
                 assert_eq!(node(world, member).role(), Role::Follower);
                 assert!(self.truth.leaders.iter().any(|it| it.1 == member));
             }
-            ElectionClaim::Rivals {
+            ElectionClaim::CompetingCandidates {
                 term,
                 ref candidates,
                 is_split,

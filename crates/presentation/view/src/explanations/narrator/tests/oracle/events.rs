@@ -83,11 +83,11 @@ impl Oracle<'_> {
                 gets_traffic,
             } =>
                 !worker(id).runs && worker(id).pods.iter().any(|it| it.has_address) == gets_traffic,
-            DemoClaim::Reconciling { running, wanted } =>
+            DemoClaim::Reconciling { running, desired } =>
                 (
                     kube.pods().filter(|it| it.runs).count(),
                     kube.wanted.unwrap_or(0)
-                ) == (running, wanted),
+                ) == (running, desired),
             DemoClaim::Serving(count) => serving == count,
             DemoClaim::Created(count) => kube.pods().filter(|it| it.is_new).count() == count,
         });

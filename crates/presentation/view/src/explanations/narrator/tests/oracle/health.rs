@@ -27,7 +27,7 @@ impl Oracle<'_> {
                 assert_eq!(self.truth.leaders.last().unwrap().1, id);
                 self.predict("timeout", claim, Fork::assert_member_times_out);
             }
-            HealthClaim::NoLeader { next } => {
+            HealthClaim::NoLeader { next_to_time_out } => {
                 assert!(nodes(world).all(|it| it.role() != Role::Leader));
                 let deadline = |id| {
                     let member = world.member(id)?;
@@ -40,7 +40,7 @@ impl Oracle<'_> {
                     )
                 };
                 assert_eq!(
-                    next.and_then(deadline),
+                    next_to_time_out.and_then(deadline),
                     running(world).into_iter().filter_map(deadline).min()
                 );
             }
@@ -55,7 +55,7 @@ impl Oracle<'_> {
                         && is_leader_of(world, other, term)
                 );
             }
-            HealthClaim::LeaderCutOff {
+            HealthClaim::LeaderWithoutQuorum {
                 leader,
                 ref reachable,
             } => {
@@ -65,7 +65,7 @@ impl Oracle<'_> {
             HealthClaim::StaleLeader {
                 member,
                 term,
-                ahead: (other, later),
+                higher_term: (other, later),
             } => {
                 assert!(is_leader_of(world, member, term) && term < later);
                 let other = world.member(other).unwrap();

@@ -11,7 +11,11 @@ impl Oracle<'_> {
         let world = self.world;
         self.begin("", claim);
         match *claim {
-            RepairClaim::Restarted { member, term, last } => {
+            RepairClaim::Restarted {
+                member,
+                term,
+                last_index,
+            } => {
                 assert!(
                     self.recent()
                         .any(|it| it.fact == TraceEventKind::Started { member })
@@ -19,7 +23,7 @@ impl Oracle<'_> {
                 let node = node(world, member);
                 assert_eq!(
                     (node.role(), node.term(), node.last_index()),
-                    (Role::Follower, term, last)
+                    (Role::Follower, term, last_index)
                 );
             }
             RepairClaim::Behind {
@@ -61,10 +65,10 @@ impl Oracle<'_> {
                     );
                 }
             }
-            RepairClaim::BacksUp {
+            RepairClaim::NextIndexLowered {
                 leader,
                 member,
-                next,
+                next_index: next,
             } => {
                 self.assert_decided(leader, |it| matches!(*it, Event::Mismatched { node, next_index, prev_index } if (node, next_index) == (member, next) && next <= prev_index));
                 leader_node(world, leader);
