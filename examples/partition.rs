@@ -1,5 +1,5 @@
 //! Partitions a five-member cluster and checks that only the majority side commits a write.
-//! Run it with `cargo run --no-default-features --example partition`.
+//! Run it with `cargo run --example partition`.
 
 use quorum::cluster::{Action, ClientId, Outcome, WorldOptions};
 use quorum::{kv::Request, raft::NodeId, timeline::Session};

@@ -204,7 +204,7 @@ fn view_layer_violations((modules, text): &ModuleFile, layers: &[String]) -> Vec
     let rank = |folder: &String| layers.iter().position(|layer| layer == folder);
     let name = modules.join("::");
     // The root has the public paths of all layers.
-    if modules.is_empty() || name == "test_support" || name.ends_with("_tests") {
+    if modules.is_empty() || name.ends_with("_tests") {
         return Vec::new();
     }
     let Some(own_rank) = rank(&modules[0]) else {
@@ -383,7 +383,11 @@ fn view_depends_on_neither_lessons_nor_log_analysis() {
 
 /// Removes each file's `tests` module, which is exempt from the import rules.
 fn without_tests(mut files: Vec<ModuleFile>) -> Vec<ModuleFile> {
-    files.retain(|(modules, _)| modules.iter().all(|name| name != "tests"));
+    files.retain(|(modules, _)| {
+        modules
+            .iter()
+            .all(|name| name != "tests" && name != "test_support")
+    });
     for (_, text) in &mut files {
         text.truncate(text.find("#[cfg(test)]\nmod tests {").unwrap_or(text.len()));
     }

@@ -16,14 +16,14 @@ mod words;
 
 #[allow(dead_code, reason = "other crates and the Wasm tests use the rest")]
 mod support {
-    pub mod chaos_hashes;
-    pub mod cli;
-    pub mod crate_layers;
-    pub mod files;
-    pub mod imports;
-    pub mod scripts;
-    pub mod sessions;
-    pub mod sources;
+    pub(crate) mod chaos_hashes;
+    pub(crate) mod cli;
+    pub(crate) mod crate_layers;
+    pub(crate) mod files;
+    pub(crate) mod imports;
+    pub(crate) mod scripts;
+    pub(crate) mod sessions;
+    pub(crate) mod sources;
 }
 
 /// Cargo doesn't discover test files here, so an undeclared one would silently never run.

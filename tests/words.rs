@@ -6,7 +6,7 @@ use quorum_raft::rules::Rule;
 use quorum_script::Outline;
 use quorum_script::SCENARIOS;
 use quorum_timeline::OpenError;
-use quorum_view::scenarios::{comment_key, translate_comment};
+use quorum_view::scenarios::{comment_key, translated};
 use quorum_view::{ToLocalizedString, rules};
 use quorum_words as words;
 use quorum_words::{Key, Language, catalogue_entries, glossary, tr_source};
@@ -187,11 +187,11 @@ fn inline_texts() -> Vec<InlineText> {
     for scenario in SCENARIOS {
         let outline = Outline::of_valid_script(scenario.script);
         for comment in outline.comments() {
-            let (line, english) = (comment.line, comment.text(scenario.script));
+            let (english, owned) = (comment.text(scenario.script), comment.clone());
             add(
                 comment_key(scenario, comment),
                 english,
-                Box::new(move || translate_comment(scenario, line, english).to_owned()),
+                Box::new(move || translated(scenario, &owned).to_owned()),
             );
         }
     }

@@ -33,6 +33,7 @@ use wasm_bindgen::prelude::wasm_bindgen;
 /// Loads the named Wasm chunks and starts the app. Ignores unknown names. Returns `false` if a chunk failed to load.
 /// `start/program.js` calls it.
 #[wasm_bindgen]
+#[allow(unreachable_pub, reason = "JavaScript calls it")]
 pub async fn begin(chunks: Vec<String>) -> bool {
     for chunk in chunks
         .iter()
@@ -49,6 +50,7 @@ pub async fn begin(chunks: Vec<String>) -> bool {
 
 /// Renders the static parts of the site. The build calls it under Node: see `scripts/prerender.mjs`.
 #[wasm_bindgen]
+#[allow(unreachable_pub, reason = "JavaScript calls it")]
 pub async fn prerender(input: String) -> Result<String, String> {
     prerender::prerender(input).await
 }

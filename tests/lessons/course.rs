@@ -3,14 +3,14 @@
 use crate::support::files;
 use quorum_words::Language;
 
-pub struct Part {
+pub(crate) struct Part {
     /// The English title.
     pub title: String,
     /// The name and Markdown source of each lesson.
     pub lessons: Vec<(String, String)>,
 }
 
-pub fn course_parts(language: Language) -> Vec<Part> {
+pub(crate) fn course_parts(language: Language) -> Vec<Part> {
     let index = files::read(files::path("../lessons/course.json"));
     let parts: Vec<serde_json::Value> = serde_json::from_str(&index).unwrap();
     let read_lesson = |name: &serde_json::Value| {
@@ -29,7 +29,7 @@ pub fn course_parts(language: Language) -> Vec<Part> {
 }
 
 /// Returns the name and Markdown source of each lesson in the course, in order.
-pub fn course_sources(language: Language) -> Vec<(String, String)> {
+pub(crate) fn course_sources(language: Language) -> Vec<(String, String)> {
     let parts = course_parts(language).into_iter();
     parts.flat_map(|part| part.lessons).collect()
 }

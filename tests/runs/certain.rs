@@ -11,7 +11,7 @@ use quorum_sim::SimTime;
 use quorum_timeline::{EntryOutcome, Position, RequestEnd, Session};
 use quorum_view::certainty::{self, certainty_diagram, latest_write_entry};
 use quorum_view::names::format_duration;
-use quorum_view::timeline::{Window, outage_summary, timeline};
+use quorum_view::timeline::{Window, outage_summary};
 use quorum_view::{Names, WriteAvailability, frame};
 use quorum_workbench::what_if::{Metric, WhatIf};
 
@@ -74,7 +74,7 @@ fn assert_downtime_agrees(name: &str, session: &Session) -> u64 {
     assert_eq!(is_reported, downtime > 0, "{name}: {summary}");
     // Use one pixel per microsecond.
     let window = Window::full(end);
-    let bands = timeline(&session, window, window.span_us as u32).outages;
+    let bands = <dyn quorum_view::Scene>::timeline(&session, window, window.span_us as u32).outages;
     let visible = outages.iter().filter(|outage| outage.duration_us(end) > 0);
     assert_eq!(bands.len(), visible.clone().count(), "{name}");
     for (outage, band) in visible.zip(&bands).skip(1) {

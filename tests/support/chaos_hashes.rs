@@ -6,14 +6,14 @@ use quorum_raft::rules::Rules;
 use quorum_timeline::trace_hash;
 
 /// Number of seeds to run per cluster size.
-pub const SEED_COUNT: u64 = 100;
+pub(crate) const SEED_COUNT: u64 = 100;
 
 /// Golden file with one line per cluster size: the size and the combined trace hash of its chaos runs. Any change to
 /// the simulation's behaviour changes the hashes.
-pub const EXPECTED_HASHES: &str = include_str!("chaos_hashes.txt");
+pub(crate) const EXPECTED_HASHES: &str = include_str!("chaos_hashes.txt");
 
 /// Runs the chaos runs and returns their hashes in the format of [`EXPECTED_HASHES`].
-pub fn trace_hashes() -> String {
+pub(crate) fn trace_hashes() -> String {
     let lines = [3, 5].map(|members| format!("{members} {:016x}\n", combined_hash(members)));
     lines.concat()
 }

@@ -4,14 +4,14 @@ use clap::Parser;
 use quorum_headless::{Arguments, execute};
 
 #[derive(PartialEq, Eq, Debug)]
-pub struct CliOutput {
+pub(crate) struct CliOutput {
     pub status: u8,
     pub out: String,
     pub err: String,
 }
 
 /// Runs `command`, such as `run --quiet -`, with `input` as its standard input.
-pub fn run_cli(command: &str, input: &str) -> CliOutput {
+pub(crate) fn run_cli(command: &str, input: &str) -> CliOutput {
     let words = ["quorum-headless"].into_iter().chain(command.split(' '));
     let arguments = Arguments::try_parse_from(words).unwrap();
     let (mut out, mut err) = (Vec::new(), Vec::new());

@@ -6,13 +6,13 @@ use std::path::{Path, PathBuf};
 use std::process::Command;
 
 /// A crate and the local crates that it uses, as paths from the repository's root.
-pub struct Crate {
+pub(crate) struct Crate {
     pub folder: PathBuf,
     pub dependencies: Vec<PathBuf>,
 }
 
 /// Returns the crates under `crates/`. Optional, build, test and target-specific dependencies count too.
-pub fn workspace_crates() -> Vec<Crate> {
+pub(crate) fn workspace_crates() -> Vec<Crate> {
     let output = Command::new(env!("CARGO"))
         .args(["metadata", "--format-version=1", "--no-deps", "--offline"])
         .output()
@@ -71,7 +71,7 @@ fn parse_layers(markdown: &str) -> BTreeMap<PathBuf, usize> {
 }
 
 /// Returns a message for each crate that the table lacks, and for each dependency that it doesn't allow.
-pub fn violations(markdown: &str, crates: &[Crate]) -> Vec<String> {
+pub(crate) fn violations(markdown: &str, crates: &[Crate]) -> Vec<String> {
     let layers = parse_layers(markdown);
     let mut found = Vec::new();
     for Crate {

@@ -5,7 +5,7 @@ use std::fs;
 use std::path::{Path, PathBuf};
 
 /// Returns the path of `name` in the workspace's `tests/` folder.
-pub fn path(name: &str) -> PathBuf {
+pub(crate) fn path(name: &str) -> PathBuf {
     // Tests of the member crates include this module too, so search upwards for the workspace root.
     let mut folders = Path::new(env!("CARGO_MANIFEST_DIR")).ancestors();
     let root = folders.find(|folder| folder.join("Cargo.lock").is_file());
@@ -15,7 +15,7 @@ pub fn path(name: &str) -> PathBuf {
 }
 
 /// Returns the sorted paths of the files in `tests/<folder>` that have one of `extensions`. Panics if there are none.
-pub fn list(folder: &str, extensions: &[&str]) -> Vec<PathBuf> {
+pub(crate) fn list(folder: &str, extensions: &[&str]) -> Vec<PathBuf> {
     let folder = path(folder);
     let files =
         fs::read_dir(&folder).unwrap_or_else(|error| panic!("{}: {error}", folder.display()));
@@ -32,12 +32,12 @@ pub fn list(folder: &str, extensions: &[&str]) -> Vec<PathBuf> {
     files
 }
 
-pub fn read(path: impl AsRef<Path>) -> String {
+pub(crate) fn read(path: impl AsRef<Path>) -> String {
     let path = path.as_ref();
     fs::read_to_string(path).unwrap_or_else(|error| panic!("{}: {error}", path.display()))
 }
 
-pub fn stem(path: &Path) -> &str {
+pub(crate) fn stem(path: &Path) -> &str {
     let stem = path.file_stem().expect("the path has a file name");
     stem.to_str().expect("the file name is UTF-8")
 }
@@ -45,6 +45,6 @@ pub fn stem(path: &Path) -> &str {
 /// Asserts that `actual` equals the golden file at `path`, or rewrites the file if `UPDATE_EXPECT` is set. A missing
 /// file counts as empty.
 #[track_caller]
-pub fn compare(path: &Path, actual: &str) {
+pub(crate) fn compare(path: &Path, actual: &str) {
     expect_test::expect_file![path].assert_eq(actual);
 }

@@ -6,7 +6,7 @@ use syn::visit::{self, Visit};
 
 /// Returns every path in the source `text` that starts with `crate`, `quorum`, `self` or `super`. `modules` is the
 /// file's module path, and `name` identifies the file in a parse error.
-pub fn collect(name: &str, modules: &[String], text: &str) -> BTreeSet<Import> {
+pub(crate) fn collect(name: &str, modules: &[String], text: &str) -> BTreeSet<Import> {
     let file = syn::parse_file(text).unwrap_or_else(|error| panic!("{name}: {error}"));
     let mut visitor = ImportVisitor {
         current_module: modules.to_vec(),
@@ -17,7 +17,7 @@ pub fn collect(name: &str, modules: &[String], text: &str) -> BTreeSet<Import> {
 }
 
 /// Returns each path in a `use` tree, with the name that it is imported as.
-pub fn flatten_use_tree(tree: &syn::UseTree) -> Vec<(Vec<String>, String)> {
+pub(crate) fn flatten_use_tree(tree: &syn::UseTree) -> Vec<(Vec<String>, String)> {
     fn walk(tree: &syn::UseTree, prefix: &[String], out: &mut Vec<(Vec<String>, String)>) {
         let with = |ident: &syn::Ident| {
             let mut path = prefix.to_vec();
@@ -49,7 +49,7 @@ pub fn flatten_use_tree(tree: &syn::UseTree) -> Vec<(Vec<String>, String)> {
 
 /// A path's target, resolved relative to the crate root.
 #[derive(PartialEq, Eq, PartialOrd, Ord)]
-pub enum ImportTarget {
+pub(crate) enum ImportTarget {
     /// An item inside the crate, with its full path from the root.
     BelowRoot(Vec<String>),
     /// The crate root itself.
@@ -60,7 +60,7 @@ pub enum ImportTarget {
 
 /// A crate-internal path in a source file, with its resolved target.
 #[derive(PartialEq, Eq, PartialOrd, Ord)]
-pub struct Import {
+pub(crate) struct Import {
     /// Segments of the path as written in the source.
     pub segments: Vec<String>,
     pub target: ImportTarget,
@@ -104,6 +104,10 @@ impl ImportVisitor {
 
 impl<'ast> Visit<'ast> for ImportVisitor {
     fn visit_item_mod(&mut self, item: &'ast syn::ItemMod) {
+        // Crates share their test helpers through `#[path]`.
+        if item.ident == "test_support" {
+            return;
+        }
         let moved = item.attrs.iter().any(|attr| attr.path().is_ident("path"));
         assert!(!moved, "#[path] hides where the module {} is", item.ident);
         self.current_module.push(item.ident.to_string());

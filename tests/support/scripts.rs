@@ -3,7 +3,7 @@
 use quorum_script::{Runner, Script, Verdict};
 use quorum_timeline::Session;
 
-pub struct ScriptFixture {
+pub(crate) struct ScriptFixture {
     pub name: &'static str,
     pub text: &'static str,
 }
@@ -18,7 +18,7 @@ macro_rules! scripts {
 }
 
 /// Returns all scripts in `tests/scripts`, sorted by name.
-pub fn scripts() -> impl IntoIterator<Item = ScriptFixture> {
+pub(crate) fn scripts() -> impl IntoIterator<Item = ScriptFixture> {
     scripts! {
         "chosen-elections"
         "crash-of-a-follower"
@@ -59,7 +59,7 @@ pub fn scripts() -> impl IntoIterator<Item = ScriptFixture> {
 const GOLDEN_HASHES: &str = include_str!("../scripts/hashes.txt");
 
 /// Returns the golden trace hash of the script `name`, or `None` if it has none.
-pub fn expected_hash(name: &str) -> Option<u64> {
+pub(crate) fn expected_hash(name: &str) -> Option<u64> {
     let line = GOLDEN_HASHES
         .lines()
         .find_map(|line| line.strip_prefix(name)?.strip_prefix(' '))?;
@@ -67,7 +67,7 @@ pub fn expected_hash(name: &str) -> Option<u64> {
 }
 
 /// Runs a script to its end. `seed` overrides the script's own seed.
-pub fn play(script: &ScriptFixture, seed: Option<u64>) -> (Session, Verdict) {
+pub(crate) fn play(script: &ScriptFixture, seed: Option<u64>) -> (Session, Verdict) {
     let script = Script::parse(script.text).expect("the script parses");
     let mut session = script.session(seed).expect("the options are valid");
     let verdict = Runner::new(script).run(&mut session);

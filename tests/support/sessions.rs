@@ -8,23 +8,23 @@ use quorum_raft::NodeId;
 use quorum_raft::rules::{Rule, Rules};
 use quorum_timeline::Session;
 
-pub const MS: u64 = 1_000;
-pub const SECOND: u64 = 1_000_000;
+pub(crate) const MS: u64 = 1_000;
+pub(crate) const SECOND: u64 = 1_000_000;
 
 /// Returns a new session with default options, at time zero.
-pub fn session(members: usize, seed: u64) -> Session {
+pub(crate) fn session(members: usize, seed: u64) -> Session {
     Session::new(WorldOptions::with_members(members), seed).expect("the options are valid")
 }
 
 /// Returns a new session with one Raft rule disabled.
-pub fn session_without(rule: Rule, members: usize, seed: u64) -> Session {
+pub(crate) fn session_without(rule: Rule, members: usize, seed: u64) -> Session {
     let mut options = WorldOptions::with_members(members);
     options.raft.rules = Rules::all().without(rule);
     Session::new(options, seed).expect("the options are valid")
 }
 
 /// Returns a session advanced by one second. Panics if no leader has been elected by then.
-pub fn cluster(members: usize, seed: u64) -> Session {
+pub(crate) fn cluster(members: usize, seed: u64) -> Session {
     let mut session = session(members, seed);
     session.advance(SECOND);
     leader(&session);
@@ -32,13 +32,13 @@ pub fn cluster(members: usize, seed: u64) -> Session {
 }
 
 #[track_caller]
-pub fn act(session: &mut Session, action: Action) {
+pub(crate) fn act(session: &mut Session, action: Action) {
     session.act(action).expect("the action is possible");
 }
 
 /// Starts `program` as a process of `client`.
 #[track_caller]
-pub fn run(session: &mut Session, client: ClientId, program: Program) {
+pub(crate) fn run(session: &mut Session, client: ClientId, program: Program) {
     let action = Action::Run {
         client,
         program: Box::new(program),
@@ -48,7 +48,7 @@ pub fn run(session: &mut Session, client: ClientId, program: Program) {
 }
 
 #[track_caller]
-pub fn request(session: &mut Session, member: NodeId, request: Request) -> OperationId {
+pub(crate) fn request(session: &mut Session, member: NodeId, request: Request) -> OperationId {
     let action = Action::Request {
         client: ClientId(0),
         member,
@@ -59,41 +59,41 @@ pub fn request(session: &mut Session, member: NodeId, request: Request) -> Opera
 }
 
 #[track_caller]
-pub fn put(session: &mut Session, member: NodeId, value: &'static str) -> OperationId {
+pub(crate) fn put(session: &mut Session, member: NodeId, value: &'static str) -> OperationId {
     request(session, member, Request::put("name", value))
 }
 
 #[track_caller]
-pub fn get(session: &mut Session, member: NodeId, serializable: bool) -> OperationId {
+pub(crate) fn get(session: &mut Session, member: NodeId, serializable: bool) -> OperationId {
     request(session, member, Request::get("name", serializable))
 }
 
 /// Returns a client operation's outcome, or `None` while it is pending.
-pub fn outcome(session: &Session, id: OperationId) -> Option<Outcome> {
+pub(crate) fn outcome(session: &Session, id: OperationId) -> Option<Outcome> {
     let returned = &session.operations()[id.0 as usize - 1].returned;
     returned.as_ref().map(|(_, outcome)| outcome.clone())
 }
 
-pub fn answered(session: &Session, id: OperationId) -> bool {
+pub(crate) fn answered(session: &Session, id: OperationId) -> bool {
     matches!(outcome(session, id), Some(Outcome::Answered(_)))
 }
 
 #[track_caller]
-pub fn leader(session: &Session) -> NodeId {
+pub(crate) fn leader(session: &Session) -> NodeId {
     session.world().leader().expect("there is a leader").id()
 }
 
 /// Returns the IDs of all members except the leader, in order.
-pub fn followers(session: &Session) -> Vec<NodeId> {
+pub(crate) fn followers(session: &Session) -> Vec<NodeId> {
     others(session, &[leader(session)])
 }
 
 /// Returns the IDs of all members except those in `not`, in order.
-pub fn others(session: &Session, not: &[NodeId]) -> Vec<NodeId> {
+pub(crate) fn others(session: &Session, not: &[NodeId]) -> Vec<NodeId> {
     let ids = session.world().members().map(Member::id);
     ids.filter(|id| !not.contains(id)).collect()
 }
 
-pub fn member(session: &Session, id: NodeId) -> &Member {
+pub(crate) fn member(session: &Session, id: NodeId) -> &Member {
     session.world().member(id).expect("the member exists")
 }

@@ -2,23 +2,23 @@
 
 use std::path::{Path, PathBuf};
 
-pub fn project_root() -> &'static Path {
+pub(crate) fn project_root() -> &'static Path {
     Path::new(env!("CARGO_MANIFEST_DIR"))
 }
 
 /// Reads a file, given its path relative to the project root.
-pub fn read(file: impl AsRef<Path>) -> String {
+pub(crate) fn read(file: impl AsRef<Path>) -> String {
     let path = project_root().join(file);
     std::fs::read_to_string(&path).unwrap_or_else(|error| panic!("{}: {error}", path.display()))
 }
 
 /// Returns the project-relative path and contents of every Rust file under `folder`, sorted by path.
-pub fn rust_files(folder: &str) -> Vec<(PathBuf, String)> {
+pub(crate) fn rust_files(folder: &str) -> Vec<(PathBuf, String)> {
     files_with_extension(folder, "rs")
 }
 
 /// Returns the project-relative path and contents of every file under `folder` with `extension`, sorted by path.
-pub fn files_with_extension(folder: &str, extension: &str) -> Vec<(PathBuf, String)> {
+pub(crate) fn files_with_extension(folder: &str, extension: &str) -> Vec<(PathBuf, String)> {
     let mut paths = Vec::new();
     let mut folders = vec![project_root().join(folder)];
     while let Some(folder) = folders.pop() {

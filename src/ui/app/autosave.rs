@@ -18,7 +18,7 @@ const WRITE_BACKOFF_FACTOR: f64 = 20.0;
 const FAST_WRITE_MS: f64 = 10.0;
 
 #[derive(Default)]
-pub struct Autosave {
+pub(crate) struct Autosave {
     next_action_save_ms: f64,
     next_state_save_ms: f64,
     /// The timer of a postponed write.

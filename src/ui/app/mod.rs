@@ -33,7 +33,7 @@ const REFOCUS_WINDOW_MS: f64 = 500.0;
 /// is longer so that a screen reader doesn't talk nonstop during playback.
 const ANNOUNCE_DELAY_MS: [u32; 2] = [200, 4_000];
 
-pub enum AppMessage {
+pub(crate) enum AppMessage {
     /// A message from a tool (UI panel) or the layout, forwarded to [`Page::update`].
     Page(Message),
     /// A tick of the [`FrameClock`]: advance the simulation, or re-render.
@@ -69,7 +69,7 @@ pub enum AppMessage {
 }
 
 /// The root component, which owns all app state.
-pub struct App {
+pub(crate) struct App {
     /// The app state, which lives as long as the tab. It is leaked because dropping it would link the drop code of
     /// every lazily loaded Wasm chunk into the initial download.
     page: &'static mut Page,

@@ -42,16 +42,16 @@ const PANIC_DIALOG_TEXTS: [(&str, Key); 6] = [
 ];
 
 /// Returns whether the window has space for panels beside the stage (cluster diagram). Always `false` in an iframe.
-pub fn is_desktop() -> bool {
+pub(crate) fn is_desktop() -> bool {
     media_matches(DESKTOP_QUERY) && !is_in_iframe()
 }
 
 /// Returns whether the window fits only one panel at a time.
-pub fn is_phone() -> bool {
+pub(crate) fn is_phone() -> bool {
     media_matches(PHONE_QUERY)
 }
 
-pub fn is_text_column() -> bool {
+pub(crate) fn is_text_column() -> bool {
     media_matches(TEXT_COLUMN_QUERY)
 }
 
@@ -68,7 +68,7 @@ fn is_dark_theme() -> bool {
 }
 
 /// Restores the stored preferences. Panels reopen only if they fit beside the stage (cluster diagram).
-pub fn restore(page: &mut Page) {
+pub(crate) fn restore(page: &mut Page) {
     page.is_dark = is_dark_theme();
     let was_open =
         |name| should_save_key(name) && load_local(name).is_some_and(|value| value == "open");
@@ -90,17 +90,17 @@ fn should_save_key(name: &str) -> bool {
     }
 }
 
-pub fn has_finished_tour() -> bool {
+pub(crate) fn has_finished_tour() -> bool {
     load_local(TOUR_KEY).is_some()
 }
 
 /// Returns the language in `<html lang>`, which the home page's language button changes.
-pub fn document_language() -> Option<Language> {
+pub(crate) fn document_language() -> Option<Language> {
     Language::from_tag(&root_attribute("lang")?)
 }
 
 /// Sets the UI language from `<html lang>`: the user's stored choice, or else the browser's language.
-pub fn init_language() {
+pub(crate) fn init_language() {
     // The translations are missing only if the language was switched during startup. The last line switches it back.
     if let Some(language) = document_language().filter(|_| Chunk::Translations.is_loaded()) {
         chunks::translations::set_language(language);
@@ -137,7 +137,7 @@ fn storage_entries(page: &Page) -> StorageEntries {
 
 /// Writer of changed preferences to local storage. It also follows theme changes made outside the app.
 #[derive(Default)]
-pub struct PreferenceWriter {
+pub(crate) struct PreferenceWriter {
     entries: StorageEntries,
     /// A copy of `Page::is_dark`, shared with the event listener that detects theme changes made outside the app.
     is_dark: Rc<Cell<bool>>,
@@ -145,7 +145,7 @@ pub struct PreferenceWriter {
 }
 
 impl PreferenceWriter {
-    pub fn new(page: &Page) -> PreferenceWriter {
+    pub(crate) fn new(page: &Page) -> PreferenceWriter {
         let dark = Rc::new(Cell::new(page.is_dark));
         let is_dark = dark.clone();
         // `start/follow.js` fires this event when the operating system or the host page changes the theme.
@@ -162,7 +162,7 @@ impl PreferenceWriter {
     }
 
     /// Saves the preferences that changed since the last call. Returns whether the language changed.
-    pub fn save_changes(&mut self, page: &Page) -> bool {
+    pub(crate) fn save_changes(&mut self, page: &Page) -> bool {
         self.is_dark.set(page.is_dark);
         let before = std::mem::replace(&mut self.entries, storage_entries(page));
         let changes = self.entries.iter().zip(before);

@@ -5,7 +5,7 @@ use wasm_bindgen::JsCast;
 use web_sys::{Element, HtmlDocument, HtmlInputElement};
 
 /// Selects the text of an `<input>` or `<textarea>` and copies it. Returns `false` if that fails.
-pub fn copy_field(selector: &str) -> bool {
+pub(crate) fn copy_field(selector: &str) -> bool {
     let Some(field) = query_selector(selector) else {
         return false;
     };
@@ -17,7 +17,7 @@ pub fn copy_field(selector: &str) -> bool {
 }
 
 /// Selects the text content of an element and copies it. Returns `false` if that fails.
-pub fn copy_element_text(element: &Element) -> bool {
+pub(crate) fn copy_element_text(element: &Element) -> bool {
     let selection = window().get_selection().ok().flatten();
     let selected = selection.is_some_and(|all| all.select_all_children(element).is_ok());
     selected && copy_selected()

@@ -8,7 +8,7 @@ use yew::Callback;
 
 /// Fetches a same-origin `url`, relative to the page, and emits its text. The error is an HTTP status, an exception
 /// message, or empty if there was no response.
-pub fn fetch_text(url: &str, on_load: Callback<Result<String, String>>) {
+pub(crate) fn fetch_text(url: &str, on_load: Callback<Result<String, String>>) {
     if let Err(error) = send_request(url, on_load.clone()) {
         let message = error.dyn_ref::<Error>().map(Error::message);
         on_load.emit(Err(message.map(String::from).unwrap_or_default()));

@@ -12,7 +12,7 @@ const BLOCK_BYTES: f64 = 1_048_576.0;
 
 /// An event emitted by [`stream_files`].
 #[derive(Clone, PartialEq, Debug)]
-pub enum FileEvent {
+pub(crate) enum FileEvent {
     /// The start of the file with the given name.
     FileStart(String),
     /// The next block of the current file.
@@ -26,7 +26,7 @@ pub enum FileEvent {
 
 /// A handle that cancels a [`stream_files`] call.
 #[derive(Clone, Debug, Default)]
-pub struct AbortHandle(Rc<Cell<bool>>);
+pub(crate) struct AbortHandle(Rc<Cell<bool>>);
 
 impl PartialEq for AbortHandle {
     fn eq(&self, other: &AbortHandle) -> bool {
@@ -35,13 +35,13 @@ impl PartialEq for AbortHandle {
 }
 
 impl AbortHandle {
-    pub fn abort(&self) {
+    pub(crate) fn abort(&self) {
         self.0.set(true);
     }
 }
 
 /// Reads `files` asynchronously, in order, and emits their content as [`FileEvent`]s.
-pub fn stream_files(files: Vec<File>, handle: AbortHandle, on_event: Callback<FileEvent>) {
+pub(crate) fn stream_files(files: Vec<File>, handle: AbortHandle, on_event: Callback<FileEvent>) {
     spawn_local(async move {
         for file in files {
             let name = file.name();

@@ -15,17 +15,17 @@ use web_sys::{
 use yew::platform::spawn_local;
 use yew::{Callback, TargetCast};
 
-pub fn download_text(name: &str, text: &str) {
+pub(crate) fn download_text(name: &str, text: &str) {
     download_bytes(name, text.as_bytes());
 }
 
-pub fn download_bytes(name: &str, bytes: &[u8]) {
+pub(crate) fn download_bytes(name: &str, bytes: &[u8]) {
     PendingDownload(Array::of1(&Uint8Array::from(bytes))).save(name);
 }
 
 /// A file that is written in parts and then downloaded. The parts are outside the Wasm memory, which never shrinks.
 #[derive(Default)]
-pub struct PendingDownload(Array);
+pub(crate) struct PendingDownload(Array);
 
 impl Write for PendingDownload {
     fn write(&mut self, bytes: &[u8]) -> io::Result<usize> {
@@ -39,7 +39,7 @@ impl Write for PendingDownload {
 }
 
 impl PendingDownload {
-    pub fn save(self, name: &str) {
+    pub(crate) fn save(self, name: &str) {
         // The browser reports a failed download to the user itself.
         let _ = Blob::new_with_u8_array_sequence(&self.0).and_then(|it| download_blob(name, &it));
     }
@@ -64,7 +64,7 @@ fn file_list_to_vec(list: Option<FileList>) -> Vec<File> {
 }
 
 /// Returns the files selected in an `<input type=file>` and clears it, so that selecting them again fires an event.
-pub fn take_selected_files(event: &Event) -> Vec<File> {
+pub(crate) fn take_selected_files(event: &Event) -> Vec<File> {
     take_files(&event.target_unchecked_into())
 }
 
@@ -76,7 +76,7 @@ pub(super) fn take_files(field: &HtmlInputElement) -> Vec<File> {
 
 /// Reads a text file and emits its content or an error message. If the file has more than `limit` bytes, the error
 /// message is `too_long`.
-pub fn read_text_file(
+pub(crate) fn read_text_file(
     file: &File,
     limit: usize,
     too_long: &str,
@@ -94,20 +94,20 @@ pub fn read_text_file(
 }
 
 /// Reads a file or a slice of one. Returns `None` if the browser can't read it.
-pub async fn read_bytes(blob: &Blob) -> Option<Vec<u8>> {
+pub(crate) async fn read_bytes(blob: &Blob) -> Option<Vec<u8>> {
     let bytes = JsFuture::from(blob.array_buffer()).await.ok()?;
     Some(Uint8Array::new(&bytes).to_vec())
 }
 
 /// Window listeners that accept drag-and-drop of files and folders. Dropping this value removes them.
-pub struct DropTarget {
+pub(crate) struct DropTarget {
     _on_dragover: Listener,
     _on_drop: Listener,
 }
 
 impl DropTarget {
     /// Calls `on_drop` with the files dropped anywhere on the page. A folder is replaced by the files directly in it.
-    pub fn new(on_drop: impl Fn(Vec<File>) + 'static) -> DropTarget {
+    pub(crate) fn new(on_drop: impl Fn(Vec<File>) + 'static) -> DropTarget {
         let window = window();
         let on_drop = Rc::new(on_drop);
         DropTarget {

@@ -5,7 +5,7 @@ use wasm_bindgen::JsCast;
 use web_sys::{HtmlDialogElement, HtmlElement, HtmlInputElement};
 
 /// Tries each of the comma-separated `selectors` in order, and focuses the first element that accepts the focus.
-pub fn focus(selectors: &str) {
+pub(crate) fn focus(selectors: &str) {
     // An iframe must not steal the focus from its host page.
     if is_in_iframe() && !document().has_focus().unwrap_or(true) {
         return;
@@ -30,13 +30,13 @@ pub fn focus(selectors: &str) {
     }
 }
 
-pub fn has_focused_element() -> bool {
+pub(crate) fn has_focused_element() -> bool {
     let active = document().active_element();
     active.is_some_and(|element| element.tag_name() != "BODY")
 }
 
 /// Calls `showModal` on the `<dialog>` that matches the selector, unless it is already open.
-pub fn open_dialog(selector: &str) {
+pub(crate) fn open_dialog(selector: &str) {
     let dialog = query_selector(selector).and_then(|found| found.dyn_into().ok());
     if let Some(dialog) = dialog.filter(|dialog: &HtmlDialogElement| !dialog.open()) {
         // Fails only for a dialog that is open.

@@ -8,14 +8,14 @@ use web_sys::js_sys::Reflect;
 use web_sys::{Element, Event, MessageEvent, Window};
 
 /// A connection to the app in an iframe. It ends when this value is dropped.
-pub struct GuestFrame {
+pub(crate) struct GuestFrame {
     window: Window,
     _listeners: [Listener; 3],
 }
 
 impl GuestFrame {
     /// Connects to `iframe` whenever its app is ready, and reports each height that it asks for.
-    pub fn new(iframe: &Element, on_height: impl Fn(u32) + 'static) -> Option<GuestFrame> {
+    pub(crate) fn new(iframe: &Element, on_height: impl Fn(u32) + 'static) -> Option<GuestFrame> {
         let content = Reflect::get(iframe, &"contentWindow".into()).ok()?;
         let guest: Window = (!content.is_null()).then(|| content.unchecked_into())?;
         let target = guest.clone();
@@ -44,7 +44,7 @@ impl GuestFrame {
     }
 
     /// Asks the app to show the end of a scenario's step.
-    pub fn show_step(&self, number: usize) {
+    pub(crate) fn show_step(&self, number: usize) {
         post_message(
             &self.window,
             "*",
@@ -53,7 +53,7 @@ impl GuestFrame {
     }
 
     /// Navigates the iframe without adding to the tab's history.
-    pub fn replace_url(&self, url: &str) {
+    pub(crate) fn replace_url(&self, url: &str) {
         // Fails only for an invalid URL.
         let _ = self.window.location().replace(url);
     }

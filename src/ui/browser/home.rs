@@ -7,10 +7,10 @@ use wasm_bindgen::JsCast;
 use web_sys::File;
 
 /// The window event that fires after a click on a static button of `index.html`: see [`take_static_click`].
-pub const STATIC_CLICK_EVENT: &str = "quorum-press";
+pub(crate) const STATIC_CLICK_EVENT: &str = "quorum-press";
 
 /// Returns and clears the name of the static `index.html` button that was clicked last.
-pub fn take_static_click() -> Option<String> {
+pub(crate) fn take_static_click() -> Option<String> {
     let root = query_selector("html")?;
     let name = root.get_attribute("data-pressed")?;
     // Fails only for an invalid name.
@@ -25,12 +25,12 @@ pub(crate) fn click_static_button(name: &str) {
 }
 
 /// Returns the file that the user has chosen for *Import*, and clears that field.
-pub fn take_imported_file() -> Option<File> {
+pub(crate) fn take_imported_file() -> Option<File> {
     take_files(query_selector("#welcome-open")?.unchecked_ref()).pop()
 }
 
 /// Shows the result of *Import*, and tells `start/course/overview.js` to read the progress again.
-pub fn show_import_result(text: &str) {
+pub(crate) fn show_import_result(text: &str) {
     set_text_content("#welcome-said", text);
     dispatch_event("quorum-progress");
 }
@@ -54,7 +54,7 @@ fn dispatch_event(kind: &str) {
 }
 
 /// Removes the home page's static HTML, if it is still there. Call it when the user navigates to another route.
-pub fn remove_static_home() {
+pub(crate) fn remove_static_home() {
     let Some(root) = query_selector("html[data-playground]") else {
         return;
     };

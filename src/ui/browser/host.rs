@@ -12,7 +12,7 @@ const PROTOCOL_VERSION: f64 = 1.0;
 
 /// A `postMessage` request from the host page to the app in its iframe.
 #[derive(Clone, PartialEq, Debug)]
-pub struct HostCall {
+pub(crate) struct HostCall {
     /// The request ID, which the response repeats.
     pub id: f64,
     pub method: String,
@@ -21,7 +21,7 @@ pub struct HostCall {
 }
 
 /// The `postMessage` connection to the page that embeds the app in an iframe.
-pub struct HostPage {
+pub(crate) struct HostPage {
     parent: Window,
     /// The host page's origin; `None` until its first request.
     origin: Rc<RefCell<Option<String>>>,
@@ -33,7 +33,10 @@ pub struct HostPage {
 impl HostPage {
     /// Starts listening for requests from the page that embeds the app. Returns `None` outside an iframe. Requests from
     /// an origin other than `allowed` get an error response. If `allowed` is `None`, the first request sets the origin.
-    pub fn new(allowed: Option<String>, on_call: impl Fn(HostCall) + 'static) -> Option<HostPage> {
+    pub(crate) fn new(
+        allowed: Option<String>,
+        on_call: impl Fn(HostCall) + 'static,
+    ) -> Option<HostPage> {
         let parent = window().parent().ok()?.filter(|_| is_in_iframe())?;
         let origin = Rc::new(RefCell::new(None::<String>));
         let (known, host) = (origin.clone(), parent.clone());
@@ -77,11 +80,11 @@ impl HostPage {
     }
 
     /// Returns whether the host page has sent at least one accepted request.
-    pub fn is_connected(&self) -> bool {
+    pub(crate) fn is_connected(&self) -> bool {
         self.origin.borrow().is_some()
     }
 
-    pub fn respond(&self, id: f64, result: Result<Value, String>) {
+    pub(crate) fn respond(&self, id: f64, result: Result<Value, String>) {
         self.post(match result {
             Ok(value) => json!({ "id": id, "answer": value }),
             Err(error) => json!({ "id": id, "error": error }),
@@ -89,13 +92,13 @@ impl HostPage {
     }
 
     /// Sends an event to the host page, if it is connected. `details` must be a JSON object or null.
-    pub fn send_event(&self, event: &str, mut details: Value) {
+    pub(crate) fn send_event(&self, event: &str, mut details: Value) {
         details["event"] = event.into();
         self.post(details);
     }
 
     /// Sends the height that the iframe needs to show everything without scrolling, if it has changed.
-    pub fn send_height(&mut self) {
+    pub(crate) fn send_height(&mut self) {
         if query_selector("[data-unknown-height]").is_some() {
             return;
         }
@@ -114,7 +117,7 @@ impl HostPage {
 
 /// Asks the host page of a code block to enter or leave full screen. It scales the iframe, which it can't do if that is
 /// the full-screen element itself.
-pub fn toggle_host_full_screen() {
+pub(crate) fn toggle_host_full_screen() {
     if let Ok(Some(parent)) = window().parent() {
         post_message(&parent, "*", json!({ "event": "full-screen" }));
     }

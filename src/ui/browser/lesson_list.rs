@@ -7,7 +7,7 @@ use web_sys::{Element, NodeList};
 
 /// A lesson in the home page's course list.
 #[derive(Clone, PartialEq, Eq, Debug)]
-pub struct ListedLesson {
+pub(crate) struct ListedLesson {
     /// The name of the lesson's folder.
     pub slug: String,
     /// The lesson's title in each language, in the order of `Language::ALL`.
@@ -20,17 +20,17 @@ pub struct ListedLesson {
 
 impl ListedLesson {
     /// Returns the lesson's title in the current language.
-    pub fn title(&self) -> &str {
+    pub(crate) fn title(&self) -> &str {
         in_current_language(&self.titles)
     }
 
     /// Returns the title of the lesson's part in the current language.
-    pub fn part_title(&self) -> &str {
+    pub(crate) fn part_title(&self) -> &str {
         in_current_language(&self.part_titles)
     }
 
     /// Returns the description of the lesson's part in the current language, or an empty string.
-    pub fn part_description(&self) -> &str {
+    pub(crate) fn part_description(&self) -> &str {
         in_current_language(&self.part_descriptions)
     }
 }
@@ -40,7 +40,7 @@ fn in_current_language(texts: &[String]) -> &str {
     text.map_or("", String::as_str)
 }
 
-pub fn listed_lessons() -> Vec<ListedLesson> {
+pub(crate) fn listed_lessons() -> Vec<ListedLesson> {
     let links = elements(
         document()
             .query_selector_all("#welcome-page [data-lesson]")

@@ -5,7 +5,7 @@ use wasm_bindgen::closure::Closure;
 use web_sys::{Event, EventTarget};
 
 /// An event listener that is removed when this value is dropped.
-pub struct Listener {
+pub(crate) struct Listener {
     target: EventTarget,
     event_type: &'static str,
     callback: Closure<dyn FnMut(Event)>,
@@ -13,7 +13,7 @@ pub struct Listener {
 
 impl Listener {
     /// Adds `callback` to `target` as a listener for the event type `kind`. Events are cast to `E` unchecked.
-    pub fn new<E: JsCast>(
+    pub(crate) fn new<E: JsCast>(
         target: &EventTarget,
         kind: &'static str,
         mut callback: impl FnMut(E) + 'static,

@@ -26,7 +26,7 @@ const FONTS: [(&str, &[u8]); 2] = [
 ];
 
 /// Returns an SVG document with the app's fonts embedded. A viewer without style sheets falls back to its own fonts.
-pub fn with_fonts(svg: &str) -> String {
+pub(crate) fn with_fonts(svg: &str) -> String {
     thread_local! {
         static STYLE: LazyCell<String> = const { LazyCell::new(font_style) };
     }
@@ -35,7 +35,7 @@ pub fn with_fonts(svg: &str) -> String {
 }
 
 /// Returns the family of each of the app's fonts, with its WOFF2 file in Base64.
-pub fn embedded_fonts() -> [(&'static str, String); 2] {
+pub(crate) fn embedded_fonts() -> [(&'static str, String); 2] {
     FONTS.map(|(family, bytes)| {
         let latin1: String = bytes.iter().copied().map(char::from).collect();
         (family, window().btoa(&latin1).unwrap_or_default())
@@ -50,12 +50,12 @@ fn font_style() -> String {
 }
 
 /// Returns a `data:` URL for an SVG document, for use in an `<img>`. The Content Security Policy allows no `blob:` URL.
-pub fn svg_data_url(svg: &str) -> String {
+pub(crate) fn svg_data_url(svg: &str) -> String {
     format!("data:image/svg+xml,{}", encode_uri_component(svg))
 }
 
 /// Waits for the browser to handle input and to paint. Unlike a timer, this isn't throttled in a background tab.
-pub async fn yield_to_browser() -> Result<(), JsValue> {
+pub(crate) async fn yield_to_browser() -> Result<(), JsValue> {
     let channel = MessageChannel::new()?;
     let received = Promise::new(&mut |done, _| channel.port1().set_onmessage(Some(&done)));
     channel.port2().post_message(&JsValue::NULL)?;
@@ -94,14 +94,14 @@ fn draw(
 ///
 /// # Errors
 /// Fails if the browser can't draw the document, or doesn't allow reading a canvas.
-pub async fn rasterize(svg: &str, canvas: &HtmlCanvasElement) -> Result<Vec<u8>, JsValue> {
+pub(crate) async fn rasterize(svg: &str, canvas: &HtmlCanvasElement) -> Result<Vec<u8>, JsValue> {
     let context = draw(&load_image(svg).await?, canvas)?;
     let pixels = context.get_image_data(0.0, 0.0, canvas.width().into(), canvas.height().into())?;
     Ok(pixels.data().0)
 }
 
 /// Downloads an SVG document: as a PNG if `name` ends in `.png`, and otherwise unchanged.
-pub fn download_image(name: String, svg: String) {
+pub(crate) fn download_image(name: String, svg: String) {
     if !name.ends_with(".png") {
         return download_text(&name, &svg);
     }
@@ -115,7 +115,7 @@ pub fn download_image(name: String, svg: String) {
 }
 
 /// Returns an SVG document as a PNG file, unless it is too large or the browser blocks reading a canvas.
-pub async fn png_bytes(svg: &str) -> Option<Vec<u8>> {
+pub(crate) async fn png_bytes(svg: &str) -> Option<Vec<u8>> {
     read_bytes(&png_blob(svg).await.ok()?).await
 }
 

@@ -7,14 +7,18 @@ use web_sys::js_sys::Array;
 use web_sys::{Element, IntersectionObserver, IntersectionObserverEntry, IntersectionObserverInit};
 
 /// An `IntersectionObserver` for an element in a scroll container. It disconnects when dropped.
-pub struct InViewObserver {
+pub(crate) struct InViewObserver {
     observer: Option<IntersectionObserver>,
     _callback: Closure<dyn FnMut(Array)>,
 }
 
 impl InViewObserver {
     /// Calls `callback` with whether `element` is fully visible in `within`: initially, and whenever that changes.
-    pub fn new(element: &Element, container: &Element, callback: impl Fn(bool) + 'static) -> Self {
+    pub(crate) fn new(
+        element: &Element,
+        container: &Element,
+        callback: impl Fn(bool) + 'static,
+    ) -> Self {
         /// The visible fraction that counts as fully visible. It is below 1 because of rounding.
         const MIN_VISIBLE_RATIO: f64 = 0.95;
         let report = Closure::<dyn FnMut(Array)>::new(move |entries: Array| {
@@ -45,7 +49,7 @@ impl Drop for InViewObserver {
 }
 
 /// Scrolls the container that matches `within` until the element that matches `selector` is visible.
-pub fn reveal_in_container(selector: &str, container: &str) {
+pub(crate) fn reveal_in_container(selector: &str, container: &str) {
     /// The space to leave above and below the element.
     const PADDING_PX: f64 = 40.0;
     if let (Some(element), Some(container)) = (query_selector(selector), query_selector(container))
@@ -59,7 +63,7 @@ pub fn reveal_in_container(selector: &str, container: &str) {
 }
 
 /// Scrolls `element` as little as needed to show its content from `top` to `top + height`, in pixels.
-pub fn scroll_range_into_view(element: &Element, top: i32, height: i32) {
+pub(crate) fn scroll_range_into_view(element: &Element, top: i32, height: i32) {
     let (from, visible) = (element.scroll_top(), element.client_height());
     if top < from {
         element.set_scroll_top(top);
@@ -70,7 +74,7 @@ pub fn scroll_range_into_view(element: &Element, top: i32, height: i32) {
 
 /// Scrolls the nearest scrollable ancestor as little as needed to show `element`, or its top if it is too tall. Unlike
 /// the browser's `scrollIntoView`, this never scrolls the page around the app's iframe.
-pub fn scroll_into_view(element: &Element) {
+pub(crate) fn scroll_into_view(element: &Element) {
     /// The space to leave above and below the element.
     const MARGIN_PX: f64 = 8.0;
     let scrolls = |ancestor: &Element| {
@@ -91,7 +95,7 @@ pub fn scroll_into_view(element: &Element) {
 
 /// Scrolls a list with the CSS class `sticky` to the bottom. Such lists use `column-reverse`, so `scrollTop` 0 is the
 /// bottom.
-pub fn scroll_to_end(selector: &str) {
+pub(crate) fn scroll_to_end(selector: &str) {
     if let Some(list) = query_selector(selector) {
         list.set_scroll_top(0);
     }

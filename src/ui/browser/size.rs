@@ -6,19 +6,19 @@ use wasm_bindgen::closure::Closure;
 use web_sys::{Element, ResizeObserver};
 
 /// A `ResizeObserver` for one element. It disconnects when dropped.
-pub struct SizeObserver {
+pub(crate) struct SizeObserver {
     observer: Option<ResizeObserver>,
     _callback: Closure<dyn FnMut()>,
 }
 
 impl SizeObserver {
     /// Calls `callback` with width and height in CSS pixels, now and whenever they change.
-    pub fn new(element: Element, callback: impl Fn(f64, f64) + 'static) -> SizeObserver {
+    pub(crate) fn new(element: Element, callback: impl Fn(f64, f64) + 'static) -> SizeObserver {
         SizeObserver::from_boxed(element, Box::new(callback))
     }
 
     /// Calls `callback` with the whole pixels that a drawing in `element` can use without causing a scroll bar.
-    pub fn for_drawing(element: Element, callback: fn(u32, u32)) -> SizeObserver {
+    pub(crate) fn for_drawing(element: Element, callback: fn(u32, u32)) -> SizeObserver {
         // The height may have been rounded up.
         SizeObserver::new(element, move |width, height| {
             callback(width as u32, (height - 1.0) as u32)
@@ -59,7 +59,7 @@ impl Drop for SizeObserver {
 
 /// Returns the size to assume for an element before it is mounted: zero in a browser, where a [`SizeObserver`] reports
 /// the real size, and a fixed size in native tests.
-pub fn initial_element_size() -> (f64, f64) {
+pub(crate) fn initial_element_size() -> (f64, f64) {
     if cfg!(target_arch = "wasm32") {
         (0.0, 0.0)
     } else {
@@ -68,7 +68,7 @@ pub fn initial_element_size() -> (f64, f64) {
 }
 
 /// Returns the window's inner width and height in CSS pixels, or a desktop size outside a browser.
-pub fn window_size() -> (i32, i32) {
+pub(crate) fn window_size() -> (i32, i32) {
     if !has_window() {
         return (1440, 900);
     }

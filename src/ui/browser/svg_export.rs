@@ -34,7 +34,7 @@ const GEOMETRY_ATTRIBUTES: &str =
 const TRANSPARENT: &str = "rgba(0, 0, 0, 0)";
 
 /// Serializes each element that matches `selector`, without the descendants that match the selector `exclude`.
-pub fn capture_svgs(selector: &str, exclude: &str) -> Vec<SvgFragment> {
+pub(crate) fn capture_svgs(selector: &str, exclude: &str) -> Vec<SvgFragment> {
     let Ok(all) = document().query_selector_all(selector) else {
         return Vec::new();
     };

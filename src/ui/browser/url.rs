@@ -3,12 +3,12 @@
 use super::{has_window, is_in_iframe, query_selector, window};
 use wasm_bindgen::JsValue;
 
-pub fn current_url() -> String {
+pub(crate) fn current_url() -> String {
     window().location().href().unwrap_or_default()
 }
 
 /// Sets the query and the fragment without reloading, in a new history entry if `is_new_entry`.
-pub fn set_url(url: &str, is_new_entry: bool) {
+pub(crate) fn set_url(url: &str, is_new_entry: bool) {
     let url = base_url() + url;
     // A sandboxed page may not change its URL.
     let _ = window().history().and_then(|history| {
@@ -21,7 +21,7 @@ pub fn set_url(url: &str, is_new_entry: bool) {
 }
 
 /// Reloads the page with this query and fragment, which makes the browser check for a newer `index.html`.
-pub fn reload(url: &str) {
+pub(crate) fn reload(url: &str) {
     set_url(url, false);
     let location = window().location();
     // A sandboxed page can still set its fragment.
@@ -34,7 +34,7 @@ pub fn reload(url: &str) {
 }
 
 /// Returns the page URL without query and fragment, or a placeholder outside a browser.
-pub fn base_url() -> String {
+pub(crate) fn base_url() -> String {
     if !has_window() {
         return "https://example.org/quorum/".to_owned();
     }
@@ -51,7 +51,7 @@ pub(crate) fn release_id() -> Option<String> {
 /// Returns the site's root URL, for links to the static pages of lessons and FAQ entries. Returns `None` if the app was
 /// built as a single HTML file, which has no static pages. Also returns `None` in an iframe, where links must stay
 /// inside the app.
-pub fn static_pages_url() -> Option<String> {
+pub(crate) fn static_pages_url() -> Option<String> {
     let home = base_url();
     if has_window() {
         release_id().filter(|_| !is_in_iframe())?;
@@ -61,24 +61,24 @@ pub fn static_pages_url() -> Option<String> {
 }
 
 /// Returns whether the page URL works only on this computer (`file:` or localhost).
-pub fn is_localhost_or_file() -> bool {
+pub(crate) fn is_localhost_or_file() -> bool {
     let home = base_url();
     let starts = ["//127.", "//localhost", "//[::1]", "//0.0.0.0", "file:"];
     starts.iter().any(|start| home.contains(start))
 }
 
 /// Returns whether the app is `quorum.html`, which can't rely on the site's other files.
-pub fn is_single_file() -> bool {
+pub(crate) fn is_single_file() -> bool {
     has_window() && release_id().is_none()
 }
 
 /// Returns whether the app is in an iframe with an opaque origin. Its sandbox may block downloads without any error.
-pub fn is_sandboxed() -> bool {
+pub(crate) fn is_sandboxed() -> bool {
     has_window() && is_in_iframe() && window().origin() == "null"
 }
 
 /// Opens the app in a new tab, with `link` (a query or fragment) appended to its base URL. Returns `false` if that is blocked.
-pub fn open_app_in_new_tab(link: &str) -> bool {
+pub(crate) fn open_app_in_new_tab(link: &str) -> bool {
     matches!(
         window().open_with_url_and_target(&(base_url() + link), "_blank"),
         Ok(Some(_))

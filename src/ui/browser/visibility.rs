@@ -9,7 +9,7 @@ use web_sys::js_sys::Array;
 use web_sys::{Event, IntersectionObserver, IntersectionObserverEntry};
 
 /// An observer of whether the app is visible. It disconnects when dropped.
-pub struct VisibilityObserver {
+pub(crate) struct VisibilityObserver {
     _tab_listener: Listener,
     observer: Option<IntersectionObserver>,
     _callback: Closure<dyn FnMut(Array)>,
@@ -21,7 +21,7 @@ impl VisibilityObserver {
     /// The app is hidden in a background tab, and when it is scrolled out of view on the home page or in an iframe.
     /// Scrolling is observed because browsers keep rendering some off-screen iframes. `start/slides.js` sets
     /// `data-concealed` on a hidden slide.
-    pub fn new(callback: impl Fn(bool) + 'static) -> VisibilityObserver {
+    pub(crate) fn new(callback: impl Fn(bool) + 'static) -> VisibilityObserver {
         let callback = Rc::new(move |is_in_view: bool| {
             let is_concealed = query_selector("html[data-concealed]").is_some();
             callback(is_in_view && !document().hidden() && !is_concealed);
@@ -65,30 +65,30 @@ impl Drop for VisibilityObserver {
     }
 }
 
-pub fn is_in_iframe() -> bool {
+pub(crate) fn is_in_iframe() -> bool {
     // A cross-origin parent window can't be read, but it can be compared.
     !matches!(window().parent(), Ok(Some(parent)) if parent == window())
 }
 
 /// Like [`is_in_iframe`], but `false` outside a browser.
-pub fn has_host_page() -> bool {
+pub(crate) fn has_host_page() -> bool {
     has_window() && is_in_iframe()
 }
 
 /// Returns whether the app is in an iframe that its host page allows to go fullscreen.
-pub fn can_fullscreen() -> bool {
+pub(crate) fn can_fullscreen() -> bool {
     has_host_page() && document().fullscreen_enabled()
 }
 
-pub fn is_fullscreen() -> bool {
+pub(crate) fn is_fullscreen() -> bool {
     document().fullscreen_element().is_some()
 }
 
-pub fn exit_fullscreen() {
+pub(crate) fn exit_fullscreen() {
     document().exit_fullscreen();
 }
 
-pub fn request_fullscreen() {
+pub(crate) fn request_fullscreen() {
     if let Some(root) = document().document_element() {
         // Refused only without a preceding user gesture.
         let _ = root.request_fullscreen();

@@ -9,7 +9,7 @@ use web_sys::{Animation, Element};
 use yew::platform::spawn_local;
 
 /// A movement in a straight line at constant speed.
-pub struct LinearMotion {
+pub(crate) struct LinearMotion {
     /// The start position, as arguments of the CSS function `translate`.
     pub from: String,
     /// The end position, as arguments of the CSS function `translate`.
@@ -30,7 +30,7 @@ const START_KEYFRAME_OFFSET: &str = "0.001";
 const END_KEYFRAME_OFFSET: &str = "0.999";
 
 /// Starts a Web Animation that moves `element` in a straight line.
-pub fn animate(element: &Element, movement: &LinearMotion) -> Animation {
+pub(crate) fn animate(element: &Element, movement: &LinearMotion) -> Animation {
     let (start_ms, end_ms) = movement.start_and_end_ms;
     let animation_start_ms = start_ms.min(movement.now_ms);
     // The animation outlasts the movement, because a finishing animation makes the browser notify the app and repaint
@@ -86,7 +86,7 @@ const RENDER_WAIT_MS: i32 = 40;
 
 /// Runs `change` in a view transition, which animates the elements named in `styles/layout.css` to their new positions.
 /// Runs it directly if the browser has no view transitions or the user prefers reduced motion.
-pub fn with_view_transition(change: impl FnOnce() + 'static) {
+pub(crate) fn with_view_transition(change: impl FnOnce() + 'static) {
     let start = Reflect::get(&document(), &"startViewTransition".into()).unwrap_or_default();
     let reduced = media_matches("(prefers-reduced-motion: reduce)");
     let Some(start) = start.dyn_ref::<Function>().filter(|_| !reduced) else {

@@ -13,7 +13,7 @@ const TASK_GLOBAL_NAME: &str = "work";
 const MODULES_PROPERTY: &str = "modules";
 
 /// A set of running Web Workers. Dropping the pool terminates them.
-pub struct WorkerPool {
+pub(crate) struct WorkerPool {
     workers: Vec<(Worker, [Listener; 2])>,
     inbox: Rc<RefCell<Vec<(usize, String)>>>,
     has_failed: Rc<Cell<bool>>,
@@ -22,17 +22,17 @@ pub struct WorkerPool {
 
 impl WorkerPool {
     /// The interval at which callers should poll [`WorkerPool::take_messages`].
-    pub const POLL_INTERVAL_MS: u32 = 200;
+    pub(crate) const POLL_INTERVAL_MS: u32 = 200;
 
     /// Returns the number of workers to start: one per CPU core, minus one for the main thread, but at least one.
-    pub fn default_size() -> usize {
+    pub(crate) fn default_size() -> usize {
         let is_browser = cfg!(target_arch = "wasm32");
         let cores = is_browser.then(|| window().navigator().hardware_concurrency());
         (cores.unwrap_or(1.0) as usize).saturating_sub(1).max(1)
     }
 
     /// Starts one worker per task. Returns `None` where workers are unavailable (`file:` pages, sandboxed iframes).
-    pub fn new(tasks: Vec<String>) -> Option<WorkerPool> {
+    pub(crate) fn new(tasks: Vec<String>) -> Option<WorkerPool> {
         if !cfg!(target_arch = "wasm32") {
             return None;
         }
@@ -63,21 +63,21 @@ impl WorkerPool {
     }
 
     /// Returns the messages received since the last call, each with the index of the worker that sent it.
-    pub fn take_messages(&self) -> Vec<(usize, String)> {
+    pub(crate) fn take_messages(&self) -> Vec<(usize, String)> {
         self.inbox.take()
     }
 
     /// Returns whether any worker has fired an `error` event.
-    pub fn has_failed(&self) -> bool {
+    pub(crate) fn has_failed(&self) -> bool {
         self.has_failed.get()
     }
 
     /// Returns the time since the workers were started.
-    pub fn elapsed_ms(&self) -> f64 {
+    pub(crate) fn elapsed_ms(&self) -> f64 {
         now_ms() - self.started_ms
     }
 
-    pub fn terminate_all_except(&self, index: usize) {
+    pub(crate) fn terminate_all_except(&self, index: usize) {
         let others = self.workers.iter().enumerate();
         let others = others.filter(|(other, _)| *other != index);
         others.for_each(|(_, (worker, _))| worker.terminate());
@@ -93,7 +93,7 @@ impl Drop for WorkerPool {
 }
 
 /// The entry point inside a Web Worker. Calls `work` with the task and a callback that posts to the main thread.
-pub fn run_worker(work: fn(&str, &mut dyn FnMut(String))) {
+pub(crate) fn run_worker(work: fn(&str, &mut dyn FnMut(String))) {
     let scope: DedicatedWorkerGlobalScope = global().unchecked_into();
     let text = Reflect::get(&scope, &TASK_GLOBAL_NAME.into()).ok();
     let text = text.and_then(|text| text.as_string()).unwrap_or_default();

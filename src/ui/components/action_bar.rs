@@ -9,7 +9,7 @@ use quorum_words::tr;
 use yew::prelude::*;
 
 /// Returns the displayed name of a command's target.
-pub fn target_name(target: CommandTarget, names: &Names) -> String {
+pub(crate) fn target_name(target: CommandTarget, names: &Names) -> String {
     match target {
         CommandTarget::Network => tr!("network.title").to_owned(),
         CommandTarget::Member(id) => names.member(id),
@@ -24,7 +24,7 @@ pub fn target_name(target: CommandTarget, names: &Names) -> String {
 
 /// Renders a command's button. If the command is unavailable, the tooltip gives the reason, and a click shows the
 /// reason in `origin`, the UI panel that contains the button.
-pub fn command_button(selection: &Selection, view: &CommandView, origin: ViewId) -> Html {
+pub(crate) fn command_button(selection: &Selection, view: &CommandView, origin: ViewId) -> Html {
     let onclick = on_click(PlayerMessage::RunCommand(view.command, origin));
     // A command and its inverse share a Yew key, so the button keeps the focus when it toggles.
     let key = view.command.undone_command().unwrap_or(view.command) as u64;
@@ -35,13 +35,13 @@ pub fn command_button(selection: &Selection, view: &CommandView, origin: ViewId)
 }
 
 /// Returns whether a command is one of the frequently used ones that the action bar shows.
-pub fn is_action_bar_command(view: &CommandView) -> bool {
+pub(crate) fn is_action_bar_command(view: &CommandView) -> bool {
     view.command.section() == Section::Main
 }
 
 /// Renders buttons for the main commands on the selected item. For a network link, adds a control that chooses which
 /// direction of the link the commands affect.
-pub fn view_action_bar(selection: &Selection, names: &Names, origin: ViewId) -> Html {
+pub(crate) fn view_action_bar(selection: &Selection, names: &Names, origin: ViewId) -> Html {
     let commands = selection.commands.iter();
     let buttons: Html = commands
         .filter(|view| is_action_bar_command(view))
@@ -57,7 +57,7 @@ pub fn view_action_bar(selection: &Selection, names: &Names, origin: ViewId) -> 
 }
 
 /// Renders the choice of the direction in which commands affect a link.
-pub fn direction_picker(selected: Direction, from: Address, to: Address) -> Html {
+pub(crate) fn direction_picker(selected: Direction, from: Address, to: Address) -> Html {
     let arrow = |from: Address, to: Address| {
         format!(
             "{} → {}",

@@ -5,12 +5,12 @@ use quorum_words::{Key, tr};
 use yew::prelude::*;
 
 /// Returns a click handler that dispatches `request`.
-pub fn on_click<R: Dispatch + Clone>(request: R) -> Callback<MouseEvent> {
+pub(crate) fn on_click<R: Dispatch + Clone>(request: R) -> Callback<MouseEvent> {
     Callback::from(move |_| dispatcher().emit(request.clone()))
 }
 
 /// Returns a `keydown` handler that dispatches `request` for Enter and, if `takes_space`, for Space.
-pub fn on_activation_key<R: Dispatch + Copy>(
+pub(crate) fn on_activation_key<R: Dispatch + Copy>(
     request: R,
     takes_space: bool,
 ) -> Callback<KeyboardEvent> {
@@ -22,7 +22,7 @@ pub fn on_activation_key<R: Dispatch + Copy>(
     })
 }
 
-pub fn button<R: Dispatch + Clone>(
+pub(crate) fn button<R: Dispatch + Clone>(
     class: &'static str,
     text: impl Into<AttrValue>,
     request: R,
@@ -31,7 +31,7 @@ pub fn button<R: Dispatch + Clone>(
 }
 
 /// Renders one button of a segmented control (a row of mutually exclusive choices).
-pub fn segment_button<R: Dispatch + Clone>(
+pub(crate) fn segment_button<R: Dispatch + Clone>(
     text: impl Into<AttrValue>,
     is_selected: bool,
     request: R,
@@ -42,7 +42,7 @@ pub fn segment_button<R: Dispatch + Clone>(
 }
 
 /// Renders a tab that opens the UI panel `view`.
-pub fn tab_button(view: ViewId, is_open: bool, name: impl Into<AttrValue>) -> Html {
+pub(crate) fn tab_button(view: ViewId, is_open: bool, name: impl Into<AttrValue>) -> Html {
     html! {
         <button type="button" id={view.info().tab_id} class="tab" role="tab" aria-selected={is_open.to_string()}
             onclick={on_click(Navigation::OpenView(view))}>{name.into()}</button>
@@ -50,7 +50,7 @@ pub fn tab_button(view: ViewId, is_open: bool, name: impl Into<AttrValue>) -> Ht
 }
 
 /// Renders an icon-only button. `name` is its tooltip and accessible name.
-pub fn icon_button<R: Dispatch + Clone>(
+pub(crate) fn icon_button<R: Dispatch + Clone>(
     id: &'static str,
     name: &'static str,
     icon: Html,
@@ -62,12 +62,12 @@ pub fn icon_button<R: Dispatch + Clone>(
     }
 }
 
-pub fn close_button<R: Dispatch + Clone>(id: &'static str, request: R) -> Html {
+pub(crate) fn close_button<R: Dispatch + Clone>(id: &'static str, request: R) -> Html {
     icon_button(id, tr!("stage.close"), html! { "×" }, request)
 }
 
 /// Renders a button whose icon is the 14×14 SVG `path`. `name` is its tooltip and accessible name.
-pub fn svg_icon_button<R: Dispatch + Clone>(
+pub(crate) fn svg_icon_button<R: Dispatch + Clone>(
     class: &'static str,
     name: Key,
     path: &'static str,
@@ -82,6 +82,6 @@ pub fn svg_icon_button<R: Dispatch + Clone>(
 }
 
 /// Renders a *Play* button styled as a link, for use beside an etcd request that can't complete while paused.
-pub fn resume_button() -> Html {
+pub(crate) fn resume_button() -> Html {
     button("why-more", tr!("play.play"), PlayerMessage::Play)
 }

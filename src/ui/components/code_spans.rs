@@ -3,7 +3,7 @@
 use yew::prelude::*;
 
 /// Renders the parts of a message that are in backticks as code.
-pub fn view_code_spans(text: &str) -> Html {
+pub(crate) fn view_code_spans(text: &str) -> Html {
     let parts = text.split('`').enumerate();
     let parts = parts.map(|(index, part)| match index % 2 {
         0 => html! { {part} },

@@ -5,7 +5,7 @@ use quorum_words::tr;
 use yew::prelude::*;
 
 #[derive(Properties, PartialEq)]
-pub struct AutoCopyFieldProps {
+pub(crate) struct AutoCopyFieldProps {
     pub id: &'static str,
     pub aria_label: &'static str,
     pub text: String,
@@ -19,7 +19,7 @@ pub struct AutoCopyFieldProps {
 
 /// A read-only field that copies its text to the clipboard when rendered, or selects it if the browser forbids that.
 #[function_component]
-pub fn AutoCopyField(props: &AutoCopyFieldProps) -> Html {
+pub(crate) fn AutoCopyField(props: &AutoCopyFieldProps) -> Html {
     let (id, copied, on_copy) = (props.id, props.succeeded, props.on_result.clone());
     use_effect_with((props.text.clone(), copied), move |_| {
         if copied.is_none() {
@@ -33,7 +33,7 @@ pub fn AutoCopyField(props: &AutoCopyFieldProps) -> Html {
 }
 
 /// Returns the "copied" or "not copied" message, or an empty string before the first attempt.
-pub fn copy_status_text(copied: Option<bool>) -> &'static str {
+pub(crate) fn copy_status_text(copied: Option<bool>) -> &'static str {
     match copied {
         Some(true) => tr!("recording.copied"),
         Some(false) => tr!("recording.not-copied"),

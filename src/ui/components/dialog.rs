@@ -4,7 +4,7 @@ use crate::ui::browser::open_dialog;
 use yew::prelude::*;
 
 #[derive(Properties, PartialEq)]
-pub struct DialogProps {
+pub(crate) struct DialogProps {
     /// The accessible name.
     pub label: &'static str,
     /// A CSS class to add to `dialog`.
@@ -20,7 +20,7 @@ pub struct DialogProps {
 
 /// A modal dialog that opens as soon as it is rendered.
 #[function_component]
-pub fn Dialog(props: &DialogProps) -> Html {
+pub(crate) fn Dialog(props: &DialogProps) -> Html {
     use_effect_with((), |()| open_dialog("dialog.dialog:not([open])"));
     let on_close = &props.on_close;
     let oncancel = on_close.reform(|event: Event| event.prevent_default());

@@ -11,7 +11,7 @@ use yew::prelude::*;
 const MAX_TITLE_WIDTH: usize = 40;
 
 /// Returns the elements that take the focus after `message`, whose own button may be gone.
-pub fn focus_after_draft_message(message: DraftMessage) -> &'static str {
+pub(crate) fn focus_after_draft_message(message: DraftMessage) -> &'static str {
     match message {
         DraftMessage::Select(_) => ".draft-bar select, .own textarea",
         DraftMessage::Discard => ".draft-undo",
@@ -19,7 +19,7 @@ pub fn focus_after_draft_message(message: DraftMessage) -> &'static str {
     }
 }
 
-pub fn view_draft_bar<R: Dispatch + Clone>(
+pub(crate) fn view_draft_bar<R: Dispatch + Clone>(
     draft: &Draft,
     discard_label: &'static str,
     request: fn(DraftMessage) -> R,
@@ -53,7 +53,7 @@ pub fn view_draft_bar<R: Dispatch + Clone>(
     }
 }
 
-pub fn view_storage_warning(is_shown: bool) -> Html {
+pub(crate) fn view_storage_warning(is_shown: bool) -> Html {
     html! { if is_shown { <p class="error storage-warning" role="alert">{tr!("work.not-stored")}</p> } }
 }
 

@@ -10,7 +10,7 @@ use yew::prelude::*;
 
 /// Renders a table of the times at which each member received, persisted, committed and applied a log entry. `link`
 /// renders each time as a link; without it, times are plain text.
-pub fn entry_history_table(
+pub(crate) fn entry_history_table(
     history: &EntryHistory,
     names: &Names,
     link: Option<&dyn Fn(Position) -> Html>,

@@ -7,24 +7,26 @@ use web_sys::{File, HtmlInputElement, HtmlSelectElement};
 use yew::prelude::*;
 
 /// Returns the value of the `<input>`, `<textarea>` or `<select>` that fired `event`.
-pub fn input_value(event: &Event) -> String {
+pub(crate) fn input_value(event: &Event) -> String {
     // The unchecked cast works because all three elements have a `value` property.
     event.target_unchecked_into::<HtmlInputElement>().value()
 }
 
 /// Returns an `oninput` handler that calls `request` with the field's text and dispatches the resulting message.
-pub fn on_input<R: Dispatch>(request: impl Fn(String) -> R + 'static) -> Callback<InputEvent> {
+pub(crate) fn on_input<R: Dispatch>(
+    request: impl Fn(String) -> R + 'static,
+) -> Callback<InputEvent> {
     dispatcher().reform(move |event: InputEvent| request(input_value(&event)))
 }
 
 /// Returns the selected index of the `<select>` that fired `event`, or 0 if nothing is selected.
-pub fn selected_index(event: &Event) -> usize {
+pub(crate) fn selected_index(event: &Event) -> usize {
     let list = event.target_unchecked_into::<HtmlSelectElement>();
     usize::try_from(list.selected_index()).unwrap_or(0)
 }
 
 /// Renders a `<select>` from `(label, is_selected)` pairs. `name` is its accessible name.
-pub fn dropdown<R: Dispatch>(
+pub(crate) fn dropdown<R: Dispatch>(
     name: impl Into<AttrValue>,
     choices: impl IntoIterator<Item = (impl Into<Html>, bool)>,
     request: impl Fn(usize) -> R + 'static,
@@ -38,7 +40,7 @@ pub fn dropdown<R: Dispatch>(
 }
 
 /// Renders a button that opens the file picker. `accept` is the HTML attribute that filters file types.
-pub fn file_button(
+pub(crate) fn file_button(
     text: &'static str,
     accept: &'static str,
     multiple: bool,
@@ -50,7 +52,7 @@ pub fn file_button(
 
 /// Renders a number input whose error message is in the element with the id `{id}-error`. `input_mode` selects the
 /// on-screen keyboard: `numeric` or `decimal`.
-pub fn validated_input<R: Dispatch>(
+pub(crate) fn validated_input<R: Dispatch>(
     id: String,
     input_mode: &'static str,
     text: String,
@@ -65,7 +67,7 @@ pub fn validated_input<R: Dispatch>(
 }
 
 /// Renders a short number input followed by its label. `request` builds the message to dispatch from the typed text.
-pub fn labeled_number_input<R: Dispatch>(
+pub(crate) fn labeled_number_input<R: Dispatch>(
     id: String,
     name: Key,
     text: &str,

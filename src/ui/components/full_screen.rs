@@ -9,7 +9,7 @@ use quorum_words::tr;
 use yew::prelude::*;
 
 /// Renders the button, or a link to a new tab if the host page doesn't allow full screen. Renders nothing outside an iframe.
-pub fn full_screen_button(block: Option<BlockMode>) -> Html {
+pub(crate) fn full_screen_button(block: Option<BlockMode>) -> Html {
     if !has_host_page() {
         return Html::default();
     }

@@ -36,12 +36,12 @@ fn set_tooltip(tooltip: Option<(&'static str, (i32, i32))>) -> bool {
 }
 
 /// Closes the definition tooltip. Returns `false` if none was open.
-pub fn close_glossary_tooltip() -> bool {
+pub(crate) fn close_glossary_tooltip() -> bool {
     set_tooltip(None)
 }
 
 /// Renders a glossary term as a button that shows its definition. `definition` is a translation key like `word.quorum`.
-pub fn glossary_term_button(definition: Key, text: impl Into<AttrValue>) -> Html {
+pub(crate) fn glossary_term_button(definition: Key, text: impl Into<AttrValue>) -> Html {
     let onclick = move |event: MouseEvent| show_definition(tr(definition), event.target());
     let button = html! { <button type="button" class="define" {onclick}>{text.into()}</button> };
     with_glossary_tooltip(definition, button)
@@ -62,7 +62,7 @@ pub(crate) fn inline_glossary_term(definition: &'static str, text: &str) -> Html
 }
 
 /// Wraps `content` so that it shows a definition tooltip on hover and on focus.
-pub fn with_glossary_tooltip(definition: Key, content: Html) -> Html {
+pub(crate) fn with_glossary_tooltip(definition: Key, content: Html) -> Html {
     let over = move |event: MouseEvent| show_definition(tr(definition), event.target());
     let focus = move |event: FocusEvent| show_definition(tr(definition), event.target());
     html! {
@@ -94,7 +94,7 @@ fn show_definition(definition: &'static str, target: Option<EventTarget>) {
 
 /// The app's single definition tooltip, shown below the term, or above it near the bottom of the window. Its element is
 /// always in the DOM, so that screen readers announce changes to its text.
-pub struct DefinitionTooltip;
+pub(crate) struct DefinitionTooltip;
 
 impl Component for DefinitionTooltip {
     type Message = ();

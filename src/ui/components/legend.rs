@@ -11,7 +11,7 @@ const EXAMPLE_VALUE: &str = "abc";
 
 /// A symbol that the legend explains.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-pub enum LegendSymbol {
+pub(crate) enum LegendSymbol {
     /// The crown of the leader.
     Leader,
     /// The plain circle of a follower.
@@ -48,7 +48,7 @@ pub enum LegendSymbol {
 
 impl LegendSymbol {
     /// The symbols that apply to every cluster, in legend order.
-    pub const CLUSTER_SYMBOLS: [LegendSymbol; 16] = [
+    pub(crate) const CLUSTER_SYMBOLS: [LegendSymbol; 16] = [
         LegendSymbol::Leader,
         LegendSymbol::Follower,
         LegendSymbol::Candidate,
@@ -151,14 +151,14 @@ impl LegendSymbol {
 }
 
 #[derive(Properties, PartialEq)]
-pub struct LegendButtonProps {
+pub(crate) struct LegendButtonProps {
     #[prop_or_default]
     pub has_kubernetes: bool,
 }
 
 /// The button that opens the legend. Escape closes it.
 #[function_component]
-pub fn LegendButton(props: &LegendButtonProps) -> Html {
+pub(crate) fn LegendButton(props: &LegendButtonProps) -> Html {
     let is_open = use_state(|| false);
     let (toggled, escaped) = (is_open.clone(), is_open.clone());
     let onkeydown = move |event: KeyboardEvent| {
@@ -176,7 +176,7 @@ pub fn LegendButton(props: &LegendButtonProps) -> Html {
 }
 
 /// Renders the full legend. For the Kubernetes demo, it adds the Pod symbols and a note on what the demo omits.
-pub fn view_legend(has_kubernetes: bool) -> Html {
+pub(crate) fn view_legend(has_kubernetes: bool) -> Html {
     html! {
         <>
             if has_kubernetes {
@@ -189,7 +189,7 @@ pub fn view_legend(has_kubernetes: bool) -> Html {
 }
 
 /// Renders a legend of only the given symbols.
-pub fn view_symbols(symbols: &[LegendSymbol]) -> Html {
+pub(crate) fn view_symbols(symbols: &[LegendSymbol]) -> Html {
     memo(symbols.to_vec())
 }
 

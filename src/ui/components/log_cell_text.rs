@@ -9,7 +9,7 @@ use yew::prelude::*;
 /// The label that a [`LogCell`] has for the no-op entry that starts a term.
 const RAW_NO_OP_LABEL: &str = "∅";
 
-pub fn cell_text(cell: &LogCell, abbreviations: &Abbreviations) -> String {
+pub(crate) fn cell_text(cell: &LogCell, abbreviations: &Abbreviations) -> String {
     let text = match cell.state {
         CellState::Snapshot => tr!("log.snap"),
         CellState::Missing => "",
@@ -28,7 +28,7 @@ pub fn cell_text(cell: &LogCell, abbreviations: &Abbreviations) -> String {
 }
 
 /// Renders the inside of a log cell: the entry's term, and `text` unless it is empty.
-pub fn view_cell_content(cell: &LogCell, text: String) -> Html {
+pub(crate) fn view_cell_content(cell: &LogCell, text: String) -> Html {
     html! {
         <>
             if cell.term.0 > 0 { <b class="cell-term">{cell.term.0}</b> }
@@ -38,19 +38,19 @@ pub fn view_cell_content(cell: &LogCell, text: String) -> Html {
 }
 
 /// Returns the `data-state` attribute of a log cell, for CSS and tests.
-pub fn cell_state_attribute(state: CellState) -> &'static str {
+pub(crate) fn cell_state_attribute(state: CellState) -> &'static str {
     state_attribute_and_label(state).0
 }
 
 /// Returns a cell's whole label.
-pub fn entry_label(cell: &LogCell) -> &str {
+pub(crate) fn entry_label(cell: &LogCell) -> &str {
     match &cell.label[..] {
         RAW_NO_OP_LABEL => tr!("value.no-op"),
         label => label,
     }
 }
 
-pub fn cell_aria_label(index: u64, cell: &LogCell) -> String {
+pub(crate) fn cell_aria_label(index: u64, cell: &LogCell) -> String {
     let key = match cell.state {
         CellState::Missing | CellState::Snapshot => key!("log.cell-none"),
         _ => key!("log.cell"),

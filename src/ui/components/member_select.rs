@@ -8,7 +8,7 @@ use quorum_words::{Key, key, tr};
 use yew::prelude::*;
 
 /// Renders a labelled `<select>` of the members `ids`.
-pub fn member_select<R: Dispatch>(
+pub(crate) fn member_select<R: Dispatch>(
     id: &'static str,
     name: Key,
     (ids, names): (&[NodeId], &Names),
@@ -24,7 +24,7 @@ pub fn member_select<R: Dispatch>(
 }
 
 /// Renders the dropdown for the endpoint: the member to which the user's requests and commands are sent.
-pub fn endpoint_select(members: (&[NodeId], &Names), selected: NodeId) -> Html {
+pub(crate) fn endpoint_select(members: (&[NodeId], &Names), selected: NodeId) -> Html {
     let (label, request) = (key!("write.through"), PlayerMessage::SetEndpoint);
     let members = member_select("through", label, members, selected, request);
     html! { <span class="through">{members}</span> }

@@ -2,7 +2,7 @@
 
 mod action_bar;
 mod button;
-pub mod chart;
+pub(crate) mod chart;
 mod code_spans;
 mod copy_field;
 mod dialog;
@@ -31,48 +31,48 @@ mod view_switch;
 mod violation;
 mod write_progress;
 
-pub use action_bar::{
+pub(crate) use action_bar::{
     command_button, direction_picker, is_action_bar_command, target_name, view_action_bar,
 };
-pub use button::{
+pub(crate) use button::{
     button, close_button, icon_button, on_activation_key, on_click, resume_button, segment_button,
     svg_icon_button, tab_button,
 };
-pub use code_spans::view_code_spans;
-pub use copy_field::{AutoCopyField, copy_status_text};
-pub use dialog::Dialog;
-pub use draft_bar::{focus_after_draft_message, view_draft_bar, view_storage_warning};
-pub use entry_history::entry_history_table;
-pub use field::{
+pub(crate) use code_spans::view_code_spans;
+pub(crate) use copy_field::{AutoCopyField, copy_status_text};
+pub(crate) use dialog::Dialog;
+pub(crate) use draft_bar::{focus_after_draft_message, view_draft_bar, view_storage_warning};
+pub(crate) use entry_history::entry_history_table;
+pub(crate) use field::{
     dropdown, file_button, input_value, labeled_number_input, on_input, selected_index,
     validated_input,
 };
-pub use full_screen::full_screen_button;
+pub(crate) use full_screen::full_screen_button;
 pub(crate) use glossary_tooltip::inline_glossary_term;
-pub use glossary_tooltip::{
+pub(crate) use glossary_tooltip::{
     DefinitionTooltip, close_glossary_tooltip, glossary_term_button, with_glossary_tooltip,
 };
-pub use legend::{LegendButton, LegendSymbol, view_legend, view_symbols};
-pub use log_cell_text::{
+pub(crate) use legend::{LegendButton, LegendSymbol, view_legend, view_symbols};
+pub(crate) use log_cell_text::{
     cell_aria_label, cell_state_attribute, cell_text, entry_label, view_cell_content,
 };
-pub use member::{
+pub(crate) use member::{
     crash_cross, election_timer_arc, leader_crown, member_shape, member_view_button,
     role_attribute, view_centred_rect,
 };
-pub use member_select::{endpoint_select, member_select};
+pub(crate) use member_select::{endpoint_select, member_select};
 pub(crate) use playback_bar::PlaybackBar;
-pub use pod::{customer_icon, pod_icon};
+pub(crate) use pod::{customer_icon, pod_icon};
 pub(crate) use receiver_checks::view_receiver_checks;
 pub(crate) use server_render::render_to_string;
-pub use sheet::sheet_header;
-pub use shell_command::CopyableCommand;
-pub use source_editor::source_editor;
-pub use spans::{view_markup, view_spans};
-pub use svg_text::view_text_lines;
-pub use term_color::term_style;
-pub use text_widgets::{autoscroll_list, error_alert, name_value_row};
-pub use timeline_viewport::TimelineViewport;
-pub use view_switch::ViewSwitch;
-pub use violation::violation_item;
+pub(crate) use sheet::sheet_header;
+pub(crate) use shell_command::CopyableCommand;
+pub(crate) use source_editor::source_editor;
+pub(crate) use spans::{view_markup, view_spans};
+pub(crate) use svg_text::view_text_lines;
+pub(crate) use term_color::term_style;
+pub(crate) use text_widgets::{autoscroll_list, error_alert, name_value_row};
+pub(crate) use timeline_viewport::TimelineViewport;
+pub(crate) use view_switch::ViewSwitch;
+pub(crate) use violation::violation_item;
 pub(crate) use write_progress::{attempt_label, quorum_dots, status_color_class};

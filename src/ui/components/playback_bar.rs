@@ -24,7 +24,7 @@ pub(crate) struct PlaybackBar {
 }
 
 impl PlaybackBar {
-    pub fn view(self, player: &Player) -> Html {
+    pub(crate) fn view(self, player: &Player) -> Html {
         let playback = &player.playback;
         let may_seek = player.permits(Permission::ControlPlayback);
         let is_playing =

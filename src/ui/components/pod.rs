@@ -11,7 +11,7 @@ const STOPPED_POD_PATH: &str = "M4 0V-62H64V0";
 const CUSTOMER_PATH: &str = "M13 0V-9a8 8 0 0 1 16 0V0zM21 -19.5a5.5 5.5 0 1 1 0.01 0z";
 
 /// Renders a running Pod as a shop, and a stopped one as an outline.
-pub fn pod_icon(is_running: bool) -> Html {
+pub(crate) fn pod_icon(is_running: bool) -> Html {
     if is_running {
         html! { <><path class="pod-wall" d={SHOP_WALL_PATH} /><path class="pod-wall" d={AWNING_PATH} /><path class="pod-dark" d={SHOP_DOOR_AND_STRIPES_PATH} /></> }
     } else {
@@ -20,6 +20,6 @@ pub fn pod_icon(is_running: bool) -> Html {
 }
 
 /// Renders a small human figure that stands for a Kubernetes Pod's clients. Its style shows whether they are served.
-pub fn customer_icon(is_served: bool) -> Html {
+pub(crate) fn customer_icon(is_served: bool) -> Html {
     html! { <path class="customer" data-served={is_served.to_string()} d={CUSTOMER_PATH} /> }
 }

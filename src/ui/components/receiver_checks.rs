@@ -4,7 +4,7 @@ use quorum_view::inspector::receiver_checks::{Check, CheckOutcome, ReceiverCheck
 use quorum_words::tr;
 use yew::prelude::*;
 
-pub fn view_receiver_checks(checks: &ReceiverChecks) -> Html {
+pub(crate) fn view_receiver_checks(checks: &ReceiverChecks) -> Html {
     html! {
         <div class="receiver-checks">
             <p><b>{checks.title.clone()}</b><span>{tr!("receiver.source")}</span></p>

@@ -7,7 +7,11 @@ use yew::prelude::*;
 
 /// Renders a panel's title, `extra` content, and a close button that CSS shows only while the panel is an overlay
 /// sheet.
-pub fn sheet_header<R: Dispatch + Clone>(title: &'static str, extra: Html, close: R) -> Html {
+pub(crate) fn sheet_header<R: Dispatch + Clone>(
+    title: &'static str,
+    extra: Html,
+    close: R,
+) -> Html {
     html! {
         <div class="sheet-head">
             <h2>{title}</h2>

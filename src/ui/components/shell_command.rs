@@ -6,12 +6,12 @@ use web_sys::Element;
 use yew::prelude::*;
 
 #[derive(Properties, PartialEq)]
-pub struct CopyableCommandProps {
+pub(crate) struct CopyableCommandProps {
     pub text: String,
 }
 
 #[function_component]
-pub fn CopyableCommand(props: &CopyableCommandProps) -> Html {
+pub(crate) fn CopyableCommand(props: &CopyableCommandProps) -> Html {
     let (code, copied) = (use_node_ref(), use_state(|| None));
     let onclick = {
         let (code, copied) = (code.clone(), copied.clone());

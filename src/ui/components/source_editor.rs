@@ -3,7 +3,7 @@
 use yew::prelude::*;
 
 /// Renders the editor, with the text's `problems` below it. Its parent needs the class `own`.
-pub fn source_editor(
+pub(crate) fn source_editor(
     label: &'static str,
     text: String,
     oninput: Callback<InputEvent>,

@@ -7,7 +7,7 @@ use yew::prelude::*;
 /// The length of the longest name that is kept on one line. A longer one may not fit into a narrow column.
 const MAX_UNBROKEN_NAME_LEN: usize = 20;
 
-pub fn view_spans(spans: &[TextSpan], names: &Names) -> Html {
+pub(crate) fn view_spans(spans: &[TextSpan], names: &Names) -> Html {
     let nodes = spans.iter().map(|span| match span {
         TextSpan::Text(text) => html! { {text.clone()} },
         TextSpan::Member(id, term) => {
@@ -22,7 +22,7 @@ pub fn view_spans(spans: &[TextSpan], names: &Names) -> Html {
 
 /// Renders text in which `**bold**` is emphasized and `[brackets]` link to the course. Markup is parsed only in
 /// [`TextSpan::Text`], so user-entered values, which are [`TextSpan::Code`], are shown verbatim.
-pub fn view_markup(spans: &[TextSpan], names: &Names) -> Html {
+pub(crate) fn view_markup(spans: &[TextSpan], names: &Names) -> Html {
     let rendered = spans.iter().map(|span| {
         let TextSpan::Text(text) = span else {
             return view_spans(std::slice::from_ref(span), names);

@@ -6,7 +6,7 @@ use quorum_view::text_layout::{LINE_HEIGHT_EM, StyledText, TextStyle};
 use yew::prelude::*;
 
 /// Renders `lines` below `top`. CSS decides whether they start at `x` or are centred on it.
-pub fn view_text_lines(lines: &[StyledText], (x, top): (f64, f64), font_size: f64) -> Html {
+pub(crate) fn view_text_lines(lines: &[StyledText], (x, top): (f64, f64), font_size: f64) -> Html {
     let lines = lines.iter().enumerate().map(|(row, line)| {
         let runs = line.runs().map(|(text, style)| match style {
             TextStyle::Emphasis => html! { <tspan class="text-emphasis">{text}</tspan> },

@@ -4,7 +4,7 @@ use quorum_raft::Term;
 
 /// Returns the inline style that sets `--term` to a Raft term's colour: `--t0` for term 0, then `--t1` to `--t7`
 /// cyclically.
-pub fn term_style(term: Term) -> &'static str {
+pub(crate) fn term_style(term: Term) -> &'static str {
     const STYLES: [&str; 7] = [
         "--term:var(--t1)",
         "--term:var(--t2)",

@@ -18,7 +18,7 @@ struct Pointer {
 
 /// A timeline's visible time range and pointer state.
 #[derive(Clone, PartialEq, Debug)]
-pub struct TimelineViewport {
+pub(crate) struct TimelineViewport {
     /// The visible time range. `None` shows the whole timeline.
     pub zoom_window: Option<Window>,
     /// The width of the timeline, in pixels.
@@ -48,7 +48,7 @@ impl Default for TimelineViewport {
 
 impl TimelineViewport {
     /// Returns a viewport with the same width as `self`, and all other state reset.
-    pub fn for_new_timeline(&self) -> TimelineViewport {
+    pub(crate) fn for_new_timeline(&self) -> TimelineViewport {
         TimelineViewport {
             width: self.width,
             ..TimelineViewport::default()
@@ -56,7 +56,7 @@ impl TimelineViewport {
     }
 
     /// Clears the pointer state. Call it when the element is unmounted, since no `pointerup` event will follow.
-    pub fn release_pointers(&mut self) {
+    pub(crate) fn release_pointers(&mut self) {
         *self = TimelineViewport {
             zoom_window: self.zoom_window,
             ..self.for_new_timeline()
@@ -64,12 +64,12 @@ impl TimelineViewport {
     }
 
     /// Returns whether the user is holding the playhead, which suspends playback.
-    pub fn is_scrubbing(&self) -> bool {
+    pub(crate) fn is_scrubbing(&self) -> bool {
         !self.pointers.is_empty() && self.pinch_start.is_none()
     }
 
     /// Applies a gesture. `full` is the whole timeline's range. Returns the x position to seek to, if any.
-    pub fn handle_gesture(&mut self, gesture: Gesture, full: Window) -> Option<u32> {
+    pub(crate) fn handle_gesture(&mut self, gesture: Gesture, full: Window) -> Option<u32> {
         let to_x = |at: Point| at.x.clamp(0.0, self.width.into()) as u32;
         match gesture {
             Gesture::Resize(width, _) => self.width = (width as u32).max(1),
@@ -163,7 +163,7 @@ impl TimelineViewport {
     }
 
     /// Zooms in by `notches` steps around the playhead, or out if `notches` is negative.
-    pub fn zoom_by(&mut self, notches: i32, now: SimTime, full: Window) {
+    pub(crate) fn zoom_by(&mut self, notches: i32, now: SimTime, full: Window) {
         let window = self
             .zoom_window
             .unwrap_or(full)

@@ -7,7 +7,7 @@ use quorum_words::tr;
 use yew::prelude::*;
 
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-pub struct ViewSwitch {
+pub(crate) struct ViewSwitch {
     shown: ViewId,
     /// Whether each of [`BlockView::ALL`] has a button.
     has_button: [bool; BlockView::ALL.len()],
@@ -16,7 +16,7 @@ pub struct ViewSwitch {
 
 impl ViewSwitch {
     /// Returns the workbench's switch. Without `has_run` it is for server logs, which reveal too little for some views.
-    pub fn for_workbench(shown: ViewId, has_run: bool) -> ViewSwitch {
+    pub(crate) fn for_workbench(shown: ViewId, has_run: bool) -> ViewSwitch {
         let offered: &[_] = if has_run {
             &[Ring, Logs, States, Sequence]
         } else {
@@ -26,7 +26,7 @@ impl ViewSwitch {
     }
 
     /// Returns the playground's switch, which also offers the views of its scenario.
-    pub fn for_playground(shown: ViewId, player: &Player) -> ViewSwitch {
+    pub(crate) fn for_playground(shown: ViewId, player: &Player) -> ViewSwitch {
         let scripted = player.script.as_ref().map_or(&[][..], |it| &it.views);
         ViewSwitch::new(shown, &[&[Ring, Logs, States], scripted].concat(), true)
     }
@@ -40,7 +40,7 @@ impl ViewSwitch {
         }
     }
 
-    pub fn view(self) -> Html {
+    pub(crate) fn view(self) -> Html {
         let views = BlockView::ALL
             .into_iter()
             .zip(self.has_button)

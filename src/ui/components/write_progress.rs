@@ -5,7 +5,7 @@ use quorum_words::tr;
 use yew::prelude::*;
 
 /// Returns the name that the style sheet uses for a write's status colour.
-pub fn status_color_class(tone: WriteTone) -> &'static str {
+pub(crate) fn status_color_class(tone: WriteTone) -> &'static str {
     match tone {
         WriteTone::Good => "good",
         WriteTone::Warning => "warning",
@@ -15,7 +15,7 @@ pub fn status_color_class(tone: WriteTone) -> &'static str {
 
 /// Renders a write's replication progress as a row of dots, one per voter. Unless all have acknowledged it, a label says
 /// whether they count acknowledgements or disks. A tick marks the quorum, except where reaching it would commit nothing.
-pub fn quorum_dots(write: &WriteView) -> Html {
+pub(crate) fn quorum_dots(write: &WriteView) -> Html {
     let (n, total) = (write.persisted_count, write.voter_count);
     let (label, description) = if write.is_counted_from_disks {
         (
@@ -43,6 +43,6 @@ pub fn quorum_dots(write: &WriteView) -> Html {
 }
 
 /// Renders the number by which the status line tells a write apart from identical ones, if there are any.
-pub fn attempt_label(write: &WriteView) -> Html {
+pub(crate) fn attempt_label(write: &WriteView) -> Html {
     html! { if let Some(n) = write.attempt { <span class="attempt">{" "}{tr!("status.attempt", n = n)}</span> } }
 }

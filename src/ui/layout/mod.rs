@@ -6,17 +6,17 @@ mod splitter;
 mod state;
 mod topbar;
 
-pub use splitter::{Splitter, restore_pane_sizes, view_splitter};
-pub use state::Layout;
-pub use topbar::{Section, TopBar, next_language, view_brand, view_share_button};
+pub(crate) use splitter::{Splitter, restore_pane_sizes, view_splitter};
+pub(crate) use state::Layout;
+pub(crate) use topbar::{Section, TopBar, next_language, view_brand, view_share_button};
 
-pub use super::player::PageArea;
+pub(crate) use super::player::PageArea;
 use crate::ui::player::BlockMode;
 use quorum_words::Language;
 
 /// A message for the page as a whole (layout, theme, language) rather than for one UI panel.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-pub enum Message {
+pub(crate) enum Message {
     /// Opens or closes the sidebar, keeping its selected tab.
     ToggleSidebar,
     /// Opens or closes the given page area as a sheet: an overlay that covers the cluster diagram in small windows.

@@ -12,7 +12,7 @@ use yew::prelude::*;
 const KEY_STEP_PX: i32 = 16;
 
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-pub enum Splitter {
+pub(crate) enum Splitter {
     /// The top edge of the dock, the panel with the write form and the console.
     Dock,
     /// The edge of the inspector (the details side panel) that faces the cluster diagram.
@@ -55,7 +55,7 @@ impl Splitter {
 }
 
 /// Sets the CSS variables for the pane sizes from local storage.
-pub fn restore_pane_sizes() {
+pub(crate) fn restore_pane_sizes() {
     let style = |splitter: Splitter| {
         let (_, css_var) = splitter.key_and_css_var();
         Some(format!("{css_var}:{}px;", splitter.saved_size()?))
@@ -92,7 +92,7 @@ fn size_at_pointer(splitter: Splitter, event: &PointerEvent, handle: &Element) -
 }
 
 /// Renders a splitter's drag handle, which must be the first child of the pane that it resizes.
-pub fn view_splitter(splitter: Splitter) -> Html {
+pub(crate) fn view_splitter(splitter: Splitter) -> Html {
     let on_down = |event: PointerEvent| {
         let handle = event.target_unchecked_into::<Element>();
         // Fails only if the pointer is already gone.

@@ -5,7 +5,7 @@ use crate::ui::player::{PageArea, ViewId};
 
 /// The layout state: the view (panel content) that each page area shows, and whether the area is open.
 #[derive(Clone, PartialEq, Debug)]
-pub struct Layout {
+pub(crate) struct Layout {
     /// The views that an embedded app shows beside the stage (cluster diagram).
     pub embed_views: Vec<ViewId>,
     /// The view in the central area, such as the cluster diagram or the sequence diagram.
@@ -72,12 +72,12 @@ fn non_empty_selectors(selectors: &'static str) -> FocusSelectors {
 
 impl Layout {
     /// Returns whether the app is a code block with the look of a slide.
-    pub fn is_slide(&self) -> bool {
+    pub(crate) fn is_slide(&self) -> bool {
         self.block_mode.is_some_and(|it| it != BlockMode::Inline)
     }
 
     /// Opens the UI panel `view`, and returns the selectors of the element to focus.
-    pub fn open(&mut self, view: ViewId) -> FocusSelectors {
+    pub(crate) fn open(&mut self, view: ViewId) -> FocusSelectors {
         match view.info().area {
             PageArea::Stage => {
                 self.stage_view = view;
@@ -112,7 +112,7 @@ impl Layout {
     }
 
     /// Returns whether a view would be visible in a large window.
-    pub fn is_open(&self, view: ViewId) -> bool {
+    pub(crate) fn is_open(&self, view: ViewId) -> bool {
         match view.info().area {
             PageArea::Stage => self.stage_view == view,
             PageArea::Log => self.log_open && self.stage_view != ViewId::Logs,
@@ -125,7 +125,7 @@ impl Layout {
 
     /// Returns the UI panels that are in the DOM: the open ones, plus the selected tab of the inspector (the details
     /// side panel). That tab is always included, because in small windows it can be visible without `inspector_open`.
-    pub fn mounted_views(&self) -> Vec<ViewId> {
+    pub(crate) fn mounted_views(&self) -> Vec<ViewId> {
         let all = ViewId::ALL.iter().copied();
         all.filter(|view| self.is_open(*view) || *view == self.inspector_tab)
             .collect()
@@ -133,7 +133,7 @@ impl Layout {
 
     /// Closes the UI panel `view`. Returns the selectors of the button that opens the panel, which should get the
     /// focus.
-    pub fn close(&mut self, view: ViewId) -> FocusSelectors {
+    pub(crate) fn close(&mut self, view: ViewId) -> FocusSelectors {
         match view.info().area {
             PageArea::Stage => self.stage_view = ViewId::Stage,
             PageArea::Sidebar => self.sidebar_open = false,
@@ -148,7 +148,7 @@ impl Layout {
     }
 
     /// Returns the area to show when only one fits, as on a phone.
-    pub fn active_phone_area(&self) -> PageArea {
+    pub(crate) fn active_phone_area(&self) -> PageArea {
         match self.sheet_area {
             Some(sheet) => sheet,
             None if self.sidebar_open => PageArea::Sidebar,
@@ -157,23 +157,23 @@ impl Layout {
     }
 
     /// Closes the open dialog, and any panel that covers the cluster diagram in a small window.
-    pub fn close_overlays(&mut self) {
+    pub(crate) fn close_overlays(&mut self) {
         (self.overlay, self.sheet_area) = (None, None);
     }
 
     /// Closes the overlays and the explanation of the previous run. `stage_view` is the view that the new run asks for.
-    pub fn show_new_run(&mut self, stage_view: Option<ViewId>) {
+    pub(crate) fn show_new_run(&mut self, stage_view: Option<ViewId>) {
         self.stage_view = stage_view.unwrap_or(self.stage_view);
         self.close(ViewId::Why);
         self.close_overlays();
     }
 
     /// Returns whether the *Share* dialog is open, on any of its tabs.
-    pub fn is_sharing(&self) -> bool {
+    pub(crate) fn is_sharing(&self) -> bool {
         self.overlay.is_some_and(ViewId::is_share_tab)
     }
 
-    pub fn toggle_sheet(&mut self, area: PageArea) {
+    pub(crate) fn toggle_sheet(&mut self, area: PageArea) {
         self.log_open |= area == PageArea::Log;
         self.sheet_area = Some(area).filter(|area| self.sheet_area != Some(*area));
     }

@@ -12,7 +12,7 @@ use yew::prelude::*;
 
 /// A part of the site with an item in the navigation.
 #[derive(Clone, Copy, PartialEq, Eq)]
-pub enum Section {
+pub(crate) enum Section {
     Playground,
     Course,
     Workbench,
@@ -20,7 +20,7 @@ pub enum Section {
     Glossary,
 }
 
-pub struct TopBar {
+pub(crate) struct TopBar {
     pub current: Option<Section>,
     /// The URL of the home page. Empty on that page.
     pub home_url: String,
@@ -40,7 +40,7 @@ pub struct TopBar {
 
 impl TopBar {
     /// Creates the bar for a route of the app.
-    pub fn new(current: Option<Section>, is_dark: bool, has_lesson: bool) -> TopBar {
+    pub(crate) fn new(current: Option<Section>, is_dark: bool, has_lesson: bool) -> TopBar {
         let next = next_language();
         let code = next.code().to_ascii_uppercase();
         TopBar {
@@ -61,13 +61,13 @@ impl TopBar {
     }
 
     #[must_use]
-    pub fn with_share_button(mut self, button: Html) -> TopBar {
+    pub(crate) fn with_share_button(mut self, button: Html) -> TopBar {
         self.share_button = button;
         self
     }
 
     /// Renders the bar, with the page's own `items` after the navigation.
-    pub fn view(self, items: Html) -> Html {
+    pub(crate) fn view(self, items: Html) -> Html {
         let (navigation, search) = (self.view_navigation(), self.view_search_button());
         let brand = view_brand(self.home_url);
         html! {
@@ -143,17 +143,17 @@ impl TopBar {
 }
 
 /// Renders the logo and the product name, as a link unless `url` is empty.
-pub fn view_brand(url: String) -> Html {
+pub(crate) fn view_brand(url: String) -> Html {
     html! { <a class="brand" href={(!url.is_empty()).then_some(url)}>{view_logo()}{tr!("top.brand")}</a> }
 }
 
 /// Returns the language that the language switch leads to.
-pub fn next_language() -> Language {
+pub(crate) fn next_language() -> Language {
     Language::ALL[(language() as usize + 1) % Language::ALL.len()]
 }
 
 /// Renders the button that opens the *Share* dialog. `is_open` is `None` in static HTML, which doesn't follow the dialog.
-pub fn view_share_button(is_open: Option<bool>, label: Html) -> Html {
+pub(crate) fn view_share_button(is_open: Option<bool>, label: Html) -> Html {
     html! {
         <button type="button" class="btn share-button" id="share" data-press="share" aria-expanded={is_open.map(|it| it.to_string())}
             onclick={on_click(Navigation::ToggleView(ViewId::Share))} title={tr!("recording.share")}>

@@ -6,7 +6,7 @@ use crate::ui::tools::{Tools, sequence, timeline};
 use std::mem::swap;
 
 /// The playback and view state of whichever is off screen: the simulation run, or the replay of real etcd logs.
-pub struct HiddenScene {
+pub(crate) struct HiddenScene {
     pub parked: ParkedScene,
     /// The view shown in the stage area, such as the cluster diagram or the sequence diagram.
     stage_view: ViewId,
@@ -27,7 +27,7 @@ impl Default for HiddenScene {
 
 impl HiddenScene {
     /// Swaps the off-screen playback and view state in `self` with the on-screen state in the arguments.
-    pub fn swap(&mut self, player: &mut Player, layout: &mut Layout, tools: &mut Tools) {
+    pub(crate) fn swap(&mut self, player: &mut Player, layout: &mut Layout, tools: &mut Tools) {
         tools.timeline.viewport.release_pointers();
         tools.sequence.viewport.release_pointers();
         player.swap_scene(&mut self.parked);
@@ -37,7 +37,7 @@ impl HiddenScene {
     }
 
     /// Discards all cached text after the UI language has changed.
-    pub fn language_changed(&mut self) {
+    pub(crate) fn language_changed(&mut self) {
         (self.parked.error, self.parked.status) = (None, None);
         self.timeline.language_changed();
         self.sequence_diagram.language_changed();

@@ -11,7 +11,7 @@
 //! | `chunks` | `ChunkQueue`, and the entry points into the Wasm chunks |
 //! | `host` | `HostApi`: calls from the page that embeds the app, and events for it |
 
-pub mod chunks;
+pub(crate) mod chunks;
 mod hidden_scene;
 mod host;
 mod navigation;
@@ -24,10 +24,10 @@ mod static_buttons;
 mod tests;
 mod views;
 
-pub use host::events::ReportedState;
-pub use page::Page;
-pub use routes::*;
-pub use shortcuts::{FocusKind, key_combo, shortcut_message};
-pub use static_buttons::button_message;
-pub use views::root::view_page;
-pub use views::title::document_title;
+pub(crate) use host::events::ReportedState;
+pub(crate) use page::Page;
+pub(crate) use routes::*;
+pub(crate) use shortcuts::{FocusKind, key_combo, shortcut_message};
+pub(crate) use static_buttons::button_message;
+pub(crate) use views::root::view_page;
+pub(crate) use views::title::document_title;

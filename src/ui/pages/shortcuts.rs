@@ -14,7 +14,7 @@ use yew::TargetCast;
 
 /// The kind of element that has the keyboard focus, which determines the keys that shortcuts must leave alone.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-pub enum FocusKind {
+pub(crate) enum FocusKind {
     /// No element that handles keys itself.
     Page,
     /// A button or checkbox, which uses the space bar.
@@ -29,7 +29,7 @@ pub enum FocusKind {
 
 impl FocusKind {
     /// Classifies the target of a key event.
-    pub fn from_event(event: &KeyboardEvent) -> FocusKind {
+    pub(crate) fn from_event(event: &KeyboardEvent) -> FocusKind {
         let Some(element) = event.target_dyn_into::<HtmlElement>() else {
             return FocusKind::Page;
         };
@@ -50,7 +50,7 @@ impl FocusKind {
 }
 
 /// Returns a key's name with its modifiers, such as `shift+ArrowLeft` or `ctrl+z`.
-pub fn key_combo(key: &str, shift: bool, ctrl: bool) -> String {
+pub(crate) fn key_combo(key: &str, shift: bool, ctrl: bool) -> String {
     // For a letter, the case already shows whether Shift is held.
     let shift = if shift && key.len() > 1 { "shift+" } else { "" };
     let ctrl = if ctrl { "ctrl+" } else { "" };
@@ -59,7 +59,7 @@ pub fn key_combo(key: &str, shift: bool, ctrl: bool) -> String {
 
 /// Returns the message for the shortcut `key`, in [`key_combo`] format. Returns `None` if the key is unbound or the
 /// focused element uses it.
-pub fn shortcut_message(key: &str, focus: FocusKind, selected: NodeId) -> Option<Message> {
+pub(crate) fn shortcut_message(key: &str, focus: FocusKind, selected: NodeId) -> Option<Message> {
     // The browser handles Escape in dialogs itself.
     if key == "Escape" && focus != FocusKind::Dialog {
         return Some(layout::Message::Escape.into());
@@ -106,7 +106,7 @@ pub fn shortcut_message(key: &str, focus: FocusKind, selected: NodeId) -> Option
         "p" => PlayerMessage::ToggleFault(Command::Pause, selected).into(),
         "i" => PlayerMessage::ToggleFault(Command::Isolate, selected).into(),
         "t" => PlayerMessage::ToggleFault(Command::TimeOut, selected).into(),
-        "n" => stage::Message::SelectNextMessage.into(),
+        "n" => stage::Message::SelectNextInFlight.into(),
         "N" => stage::Message::SelectNextLink.into(),
         "x" => Navigation::ChooseSides.into(),
         "w" => open_view_message(ViewId::Write),

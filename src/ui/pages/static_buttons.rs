@@ -9,7 +9,7 @@ use quorum_words::Language;
 
 /// Returns the message for a prerendered button, given its `data-press` attribute (`name` or `name:argument`). Used for
 /// the home page's top bar, and for clicks made before the Wasm module had loaded.
-pub fn button_message(name: &str) -> Option<Message> {
+pub(crate) fn button_message(name: &str) -> Option<Message> {
     use playground::Message::*;
     let (name, argument) = name.split_once(':').unwrap_or((name, ""));
     let client = CLIENT_IDS[usize::from(name.ends_with("-b"))];

@@ -72,7 +72,7 @@ impl Player {
 
     fn speed_inputs(&self) -> SpeedInputs {
         let heartbeat_steps = self.script.as_ref().map(|it| &it.heartbeat_steps);
-        SpeedInputs::in_scenario(&self.session, heartbeat_steps)
+        SpeedInputs::new(&self.session, heartbeat_steps)
     }
 
     /// Holds playback if the next event would replace a sentence that the user has had no time to read.
@@ -129,7 +129,7 @@ impl Player {
     }
 
     /// Returns the wall-clock time until the playback speed changes automatically, or `None` if no change is imminent.
-    pub fn next_speed_change_ms(&self) -> Option<f64> {
+    pub(crate) fn next_speed_change_ms(&self) -> Option<f64> {
         /// An upper bound on the time between two frames when there is no look-ahead.
         const HORIZON_MS: f64 = 100.0;
         if !self.playback.is_auto_speed() {

@@ -34,21 +34,21 @@ macro_rules! define_enum {
     ($($(#[$doc:meta])* $chunk:ident in $module:ident, needs $needs:tt, preloaded for $parameters:tt;)*) => {
         /// A part of the Wasm module. Loading a chunk also loads those that it needs.
         #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-        pub enum Chunk {
+        pub(crate) enum Chunk {
             /// The first module, which is always loaded: the engine, the playground and saved runs.
             Core,
             $($(#[$doc])* $chunk,)*
         }
 
         impl Chunk {
-            pub const ALL: &[Chunk] = &[Chunk::Core, $(Chunk::$chunk),*];
+            pub(crate) const ALL: &[Chunk] = &[Chunk::Core, $(Chunk::$chunk),*];
 
-            pub fn name(self) -> &'static str {
+            pub(crate) fn name(self) -> &'static str {
                 ["core", $(stringify!($module)),*][self as usize]
             }
 
             /// Returns the URL parameters for which the chunk loads before the app starts, as `name`, `name=word` or `#prefix=`.
-            pub fn preload_parameters(self) -> &'static [&'static str] {
+            pub(crate) fn preload_parameters(self) -> &'static [&'static str] {
                 [&[][..], $(&$parameters),*][self as usize]
             }
         }
@@ -58,9 +58,9 @@ chunk_table!(define_enum);
 
 impl Chunk {
     /// The chunks that load in the background, in order.
-    pub const PREFETCHED: &[Chunk] = &[Chunk::Workbench, Chunk::Console];
+    pub(crate) const PREFETCHED: &[Chunk] = &[Chunk::Workbench, Chunk::Console];
 
-    pub fn from_name(name: &str) -> Option<Chunk> {
+    pub(crate) fn from_name(name: &str) -> Option<Chunk> {
         Chunk::ALL.iter().copied().find(|it| it.name() == name)
     }
 }

@@ -6,7 +6,7 @@ use quorum_sim::SimTime;
 use quorum_view::commands::{self, Command, CommandTarget, Direction};
 
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-pub enum PlayerMessage {
+pub(crate) enum PlayerMessage {
     /// Runs a command, such as a crash, on the selected member, link, client or message, with the parameters that the
     /// user entered. Any error appears in the given view (panel).
     RunCommand(Command, ViewId),
@@ -28,7 +28,7 @@ pub enum PlayerMessage {
 }
 
 impl Player {
-    pub fn handle_message(&mut self, message: PlayerMessage) {
+    pub(crate) fn handle_message(&mut self, message: PlayerMessage) {
         match message {
             PlayerMessage::RunCommand(command, view) => {
                 match self.selection().to_action(self.session.world(), command) {

@@ -10,19 +10,19 @@ use quorum_view::playground::ClientCommand;
 use yew::Callback;
 
 /// A message type that any component can send to the root component through [`dispatcher`].
-pub trait Dispatch: Sized + 'static {
+pub(crate) trait Dispatch: Sized + 'static {
     /// Returns the callback that delivers the message. It is always the same one, so as a prop it causes no re-render.
     fn root_callback() -> Callback<Self>;
 }
 
 /// Returns the global callback that sends messages of type `R` to the root component's `update`.
-pub fn dispatcher<R: Dispatch>() -> Callback<R> {
+pub(crate) fn dispatcher<R: Dispatch>() -> Callback<R> {
     R::root_callback()
 }
 
 /// A message that changes what the page shows and belongs to no single UI panel. `pages::Page` handles it.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-pub enum Navigation {
+pub(crate) enum Navigation {
     /// Opens a view (panel or tab), or brings it to the front.
     OpenView(ViewId),
     CloseView(ViewId),
@@ -52,7 +52,7 @@ pub enum Navigation {
 
 /// A button that every screen has. `pages/page/input.rs` passes it to the tool that handles it on the current route.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-pub enum Control {
+pub(crate) enum Control {
     PlayOrPause,
     /// Steps forward (`true`) or back.
     Step(bool),

@@ -12,7 +12,7 @@ use serde_json::Value;
 use yew::Callback;
 
 /// A side effect that a tool (UI panel) requests in `update`, because it involves other tools or the browser.
-pub enum Effect {
+pub(crate) enum Effect {
     Navigate(Navigation),
     /// Opens the what-if panel, which compares the current run with a rerun that uses the given options and seed.
     StartWhatIf(Box<WorldOptions>, u64),
@@ -89,7 +89,7 @@ pub enum Effect {
 
 impl Effect {
     /// Creates an effect that fetches `url` and then dispatches the message `loaded(url, result)`.
-    pub fn fetch<R: Dispatch>(
+    pub(crate) fn fetch<R: Dispatch>(
         url: String,
         loaded: fn(String, Result<String, String>) -> R,
     ) -> Effect {

@@ -19,17 +19,17 @@ impl Default for EndpointChoice {
 }
 
 impl Player {
-    pub fn endpoint(&self) -> NodeId {
+    pub(crate) fn endpoint(&self) -> NodeId {
         self.endpoint.member
     }
 
     /// Sends client requests and console commands to `member` from now on.
-    pub fn pin_endpoint(&mut self, member: NodeId) {
+    pub(crate) fn pin_endpoint(&mut self, member: NodeId) {
         (self.endpoint.member, self.endpoint.is_pinned) = (member, true);
     }
 
     /// Unpins the endpoint and resets it to the first member.
-    pub fn reset_endpoint(&mut self) {
+    pub(crate) fn reset_endpoint(&mut self) {
         let first = self.frame().member_ids.first().copied();
         (self.endpoint.member, self.endpoint.is_pinned) =
             (first.unwrap_or(self.endpoint.member), false);

@@ -8,7 +8,7 @@ use quorum_timeline::Position;
 
 /// The point at which a fast-forward stops.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-pub enum FastForwardTarget {
+pub(crate) enum FastForwardTarget {
     Time(SimTime),
     /// The completion of a client operation, or the given time if that comes first.
     OperationEnd(OperationId, SimTime),
@@ -26,7 +26,7 @@ pub(super) struct FastForward {
 
 impl Player {
     /// Starts a fast-forward. Runs up to about 3,000 simulation steps immediately, and the rest in later clock ticks.
-    pub fn fast_forward_to(&mut self, target: FastForwardTarget) {
+    pub(crate) fn fast_forward_to(&mut self, target: FastForwardTarget) {
         /// The steps to run synchronously, as many as when a saved run is opened.
         const MAX_BLOCKING_STEPS: u64 = 3_000;
         self.pacing.fast_forward = Some(FastForward {

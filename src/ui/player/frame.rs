@@ -12,7 +12,7 @@ use quorum_view::{
 /// A [`Frame`] (the view model of one moment) split into [`Shared`] parts, so that a component re-renders only when its
 /// part changes. [`Frame`] documents the fields.
 #[derive(Clone, PartialEq, Debug, Default)]
-pub struct SharedFrame {
+pub(crate) struct SharedFrame {
     pub time: SimTime,
     /// The number of simulation events so far.
     pub event_count: u64,
@@ -40,7 +40,7 @@ pub struct SharedFrame {
 
 impl SharedFrame {
     /// Updates `self` from `frame`. Unchanged parts keep their allocation, so their components don't re-render.
-    pub fn update_from(&mut self, frame: Frame) {
+    pub(crate) fn update_from(&mut self, frame: Frame) {
         self.time = frame.time;
         self.event_count = frame.event_count;
         self.health.set_if_changed(frame.health);
@@ -71,7 +71,7 @@ impl SharedFrame {
         self.recent_events.set_if_changed(frame.recent_events);
     }
 
-    pub fn member(&self, id: NodeId) -> Option<&Shared<MemberView>> {
+    pub(crate) fn member(&self, id: NodeId) -> Option<&Shared<MemberView>> {
         self.members.iter().find(|member| member.id == id)
     }
 }

@@ -4,7 +4,7 @@ use quorum_lessons::{Highlight, UiPart};
 use quorum_raft::{Index, NodeId};
 
 #[derive(Clone, PartialEq, Debug, Default)]
-pub struct Highlights {
+pub(crate) struct Highlights {
     pub items: Vec<Highlight>,
     /// Whether the student is reading, and so isn't offered to start a member.
     pub is_reading: bool,
@@ -13,16 +13,16 @@ pub struct Highlights {
 }
 
 impl Highlights {
-    pub fn has_member(&self, id: NodeId) -> bool {
+    pub(crate) fn has_member(&self, id: NodeId) -> bool {
         let mut items = self.items.iter();
         items.any(|item| matches!(item, Highlight::Members(members) if members.contains(&id)))
     }
 
-    pub fn has_messages(&self) -> bool {
+    pub(crate) fn has_messages(&self) -> bool {
         self.items.contains(&Highlight::Messages)
     }
 
-    pub fn links(&self) -> impl Iterator<Item = (NodeId, NodeId)> {
+    pub(crate) fn links(&self) -> impl Iterator<Item = (NodeId, NodeId)> {
         self.items.iter().filter_map(|item| match item {
             Highlight::Link(from, to) => Some((*from, *to)),
             _ => None,
@@ -30,7 +30,7 @@ impl Highlights {
     }
 
     /// Returns the indexes of the highlighted log entries.
-    pub fn log_indexes(&self) -> Vec<Index> {
+    pub(crate) fn log_indexes(&self) -> Vec<Index> {
         let entries = self.items.iter().filter_map(|item| match item {
             Highlight::Entry(index) => Some(*index),
             _ => None,
@@ -38,7 +38,7 @@ impl Highlights {
         entries.collect()
     }
 
-    pub fn has_ui_part(&self, part: UiPart) -> bool {
+    pub(crate) fn has_ui_part(&self, part: UiPart) -> bool {
         self.items.contains(&Highlight::Part(part))
     }
 }

@@ -24,24 +24,26 @@ mod view_id;
 mod view_models;
 mod why;
 
-pub use chunk::Chunk;
+pub(crate) use chunk::Chunk;
 pub(crate) use chunk::chunk_table;
-pub use control::PlayerMessage;
+pub(crate) use control::PlayerMessage;
 pub(crate) use dispatch::impl_dispatch;
-pub use dispatch::{Control, Dispatch, Navigation, dispatcher};
-pub use effect::Effect;
-pub use fast_forward::FastForwardTarget;
-pub use frame::SharedFrame;
-pub use highlights::Highlights;
+pub(crate) use dispatch::{Control, Dispatch, Navigation, dispatcher};
+pub(crate) use effect::Effect;
+pub(crate) use fast_forward::FastForwardTarget;
+pub(crate) use frame::SharedFrame;
+pub(crate) use highlights::Highlights;
 pub(crate) use parked::ParkedScene;
-pub use permissions::{Permission, Permissions};
-pub use playback::{PauseReason, Playback, PlaybackHold, Speed};
-pub use policy::{BlockMode, CardPlacement, Exports, Policy, StageCorners, StepMode, WhyPlacement};
-pub use script_playback::{ScriptPlayback, script_slice};
-pub use selection::{DURATION_INPUT_SPEC, START_TIME_INPUT_SPEC, Selection};
-pub use tool::{CachedTool, Lifecycle, RefreshFrequency, Tool};
-pub use view_id::{PageArea, ViewId, ViewInfo};
-pub use why::WhyQuery;
+pub(crate) use permissions::{Permission, Permissions};
+pub(crate) use playback::{PauseReason, Playback, PlaybackHold, Speed};
+pub(crate) use policy::{
+    BlockMode, CardPlacement, Exports, Policy, StageCorners, StepMode, WhyPlacement,
+};
+pub(crate) use script_playback::{ScriptPlayback, script_slice};
+pub(crate) use selection::{DURATION_INPUT_SPEC, START_TIME_INPUT_SPEC, Selection};
+pub(crate) use tool::{CachedTool, Lifecycle, RefreshFrequency, Tool};
+pub(crate) use view_id::{PageArea, ViewId, ViewInfo};
+pub(crate) use why::WhyQuery;
 
 use crate::ui::storage::SavedWork;
 use endpoint::EndpointChoice;
@@ -61,12 +63,12 @@ use transport::Pacing;
 use view_models::ViewModels;
 
 /// A function with which a lesson shortens the status line. A direct call would put the glossary into the core Wasm chunk.
-pub type StatusFilter = Rc<dyn Fn(&mut Narration)>;
+pub(crate) type StatusFilter = Rc<dyn Fn(&mut Narration)>;
 
 /// The state that all tools (UI panels) share: the simulation run, its playback, the selection and the view model.
 ///
 /// A field is public only if any value is valid. The others are grouped by job, each with its methods in one file.
-pub struct Player {
+pub(crate) struct Player {
     pub session: Session,
     /// The incident (a replay of real etcd logs) that is shown instead of `session`, if any.
     pub incident: Option<Box<dyn IncidentPlayback>>,
@@ -99,7 +101,7 @@ pub struct Player {
 
 impl Player {
     /// Creates a player that is playing `session`, with the first member selected.
-    pub fn new(session: Session) -> Player {
+    pub(crate) fn new(session: Session) -> Player {
         let mut player = Player {
             playback: Playback::new_playing(),
             run_generation: 0,
@@ -126,14 +128,14 @@ impl Player {
     }
 
     /// Creates a paused player, for rendering a still image.
-    pub fn new_paused(session: Session) -> Player {
+    pub(crate) fn new_paused(session: Session) -> Player {
         let mut player = Player::new(session);
         player.playback.is_playing = false;
         player
     }
 
     /// Creates a paused player for an exported image of `session`, which labels the run as this player does.
-    pub fn copy_for_image(&self, session: Session) -> Player {
+    pub(crate) fn copy_for_image(&self, session: Session) -> Player {
         let mut copy = Player::new_paused(session);
         (copy.policy, copy.script) = (self.policy, self.script.clone());
         (copy.status_filter, copy.lesson_step_start) =
@@ -145,7 +147,7 @@ impl Player {
     }
 
     /// Returns a paused player that labels the run as a code block does. The *Logs* view names entries by index.
-    pub fn of_block(session: Session, usage: &ScriptUsage, shows_logs: bool) -> Player {
+    pub(crate) fn of_block(session: Session, usage: &ScriptUsage, shows_logs: bool) -> Player {
         let mut player = Player::new_paused(session);
         player.policy.clients = usage.clients;
         player.policy.has_inspector_commands = false;
@@ -157,7 +159,7 @@ impl Player {
     }
 
     /// Returns whether the user has `permission`. A replay of real etcd logs permits only playback control.
-    pub fn permits(&self, permission: Permission) -> bool {
+    pub(crate) fn permits(&self, permission: Permission) -> bool {
         match self.incident {
             Some(_) => permission == Permission::ControlPlayback,
             None => self.policy.has_controls && self.permissions.permits(permission),
@@ -165,22 +167,22 @@ impl Player {
     }
 
     /// Queues an effect, which the page applies after the current `update`.
-    pub fn emit(&mut self, effect: impl Into<Effect>) {
+    pub(crate) fn emit(&mut self, effect: impl Into<Effect>) {
         self.effects.push(effect.into());
     }
 
     /// Removes and returns the queued effects.
-    pub fn take_effects(&mut self) -> Vec<Effect> {
+    pub(crate) fn take_effects(&mut self) -> Vec<Effect> {
         std::mem::take(&mut self.effects)
     }
 
     /// Returns the number of runs that the app has shown before the current one.
-    pub fn run_generation(&self) -> u64 {
+    pub(crate) fn run_generation(&self) -> u64 {
         self.run_generation
     }
 
     /// Returns a value that compares unequal after any change to state that several tools depend on.
-    pub fn change_token(&self) -> impl PartialEq + use<> {
+    pub(crate) fn change_token(&self) -> impl PartialEq + use<> {
         let session = &self.session;
         let branch = (
             self.run_generation,
@@ -197,7 +199,7 @@ impl Player {
     }
 
     /// Returns the index of the log entry that the open *Why?* explanation is about, if any.
-    pub fn explained_entry(&self) -> Option<Index> {
+    pub(crate) fn explained_entry(&self) -> Option<Index> {
         match self.why.topic() {
             Some(Topic::Entry(index, _)) => Some(index),
             _ => None,
@@ -208,7 +210,7 @@ impl Player {
     ///
     /// # Errors
     /// Returns a message for the user if the run is too long to replay or to fit in a link.
-    pub fn share_fragment(&self) -> Result<String, String> {
+    pub(crate) fn share_fragment(&self) -> Result<String, String> {
         let saved = self.session.save_branch();
         saved.check().map_err(|error| error.localize())?;
         saved.to_link().map_err(|error| error.localize())
@@ -216,7 +218,7 @@ impl Player {
 
     /// Replaces the session and returns the old one. Keeps the speed, the permissions and [`Player::status`], which the
     /// caller may have set to describe the replacement.
-    pub fn replace_session(&mut self, session: Session, plays: bool) -> Session {
+    pub(crate) fn replace_session(&mut self, session: Session, plays: bool) -> Session {
         let mut next = Player::new(session);
         next.playback.set_speed(self.playback.speed);
         if self.playback.is_auto_speed() {
@@ -232,7 +234,7 @@ impl Player {
     }
 
     /// Clears the per-run state after `session` was replaced in place.
-    pub fn reset_for_new_run(&mut self) {
+    pub(crate) fn reset_for_new_run(&mut self) {
         self.run_generation += 1;
         (self.models.shown_key, self.models.replication_cache) = Default::default();
         self.selected = Selected::first_member(&self.session);
@@ -240,7 +242,7 @@ impl Player {
     }
 
     /// Applies an action at the playhead. If it is rejected, returns `false` and shows the error in `view`.
-    pub fn try_action(&mut self, action: Action, view: ViewId) -> bool {
+    pub(crate) fn try_action(&mut self, action: Action, view: ViewId) -> bool {
         // Without action buttons, gestures and keyboard shortcuts still arrive here.
         if self.incident.is_some() || !self.policy.has_controls {
             return false;
@@ -260,18 +262,18 @@ impl Player {
     }
 
     /// Shows an action's error in `view`.
-    pub fn set_error(&mut self, error: &ActionError, view: ViewId) {
+    pub(crate) fn set_error(&mut self, error: &ActionError, view: ViewId) {
         self.error = Some((view, self.scene().names().localize(error)));
     }
 
     /// Returns the error message that `view` should display, if any.
-    pub fn error_for_view(&self, view: ViewId) -> Option<String> {
+    pub(crate) fn error_for_view(&self, view: ViewId) -> Option<String> {
         let (error_view, text) = self.error.as_ref()?;
         (*error_view == view).then(|| text.clone())
     }
 
     /// Switches to another timeline branch. On failure, [`Player::status`] holds the reason.
-    pub fn switch_branch(&mut self, id: BranchId) {
+    pub(crate) fn switch_branch(&mut self, id: BranchId) {
         match self.session.switch_branch(id) {
             Ok(()) => (self.status, self.error) = (None, None),
             Err(error) => self.status = Some(error.localize()),
@@ -279,7 +281,7 @@ impl Player {
     }
 
     /// Sets [`Player::status`] to announce a new timeline branch, if the current branch is no longer `before`.
-    pub fn report_new_branch(&mut self, before: BranchId) {
+    pub(crate) fn report_new_branch(&mut self, before: BranchId) {
         let current = self.session.current_branch();
         if current != before {
             let (branch, parent) = (self.branch_name(current), self.branch_name(before));
@@ -289,7 +291,7 @@ impl Player {
     }
 
     /// Returns the name of a timeline branch, or an empty string if it no longer exists.
-    pub fn branch_name(&self, id: BranchId) -> String {
+    pub(crate) fn branch_name(&self, id: BranchId) -> String {
         let mut branches = self.session.branches();
         let branch = branches.find(|branch| branch.id == id);
         branch.map(|branch| branch.name).unwrap_or_default()
@@ -299,13 +301,13 @@ impl Player {
 #[cfg(test)]
 impl Player {
     /// Creates a player with a three-member cluster and a fixed seed.
-    pub fn for_test() -> Player {
+    pub(crate) fn for_test() -> Player {
         let options = quorum_cluster::WorldOptions::with_members(3);
         Player::new(Session::new(options, 7).unwrap())
     }
 
     /// Plays for `wall_us` of wall-clock time without yielding.
-    pub fn advance(&mut self, wall_us: u64) {
+    pub(crate) fn advance(&mut self, wall_us: u64) {
         self.advance_time_slice(wall_us, &|| false);
     }
 }

@@ -8,12 +8,12 @@ use quorum_view::stage::partition_lines::has_partial_cuts;
 use quorum_words::tr;
 
 impl Player {
-    pub fn has_cut_link(&self) -> bool {
+    pub(crate) fn has_cut_link(&self) -> bool {
         self.frame().faulty_links.iter().any(|link| link.cut)
     }
 
     /// Heals every cut link. If there is none, cuts off the leader's side, and puts one of `clients` on each side.
-    pub fn partition_or_heal(&mut self, clients: &mut ClientSettings) {
+    pub(crate) fn partition_or_heal(&mut self, clients: &mut ClientSettings) {
         let heal = self.has_cut_link().then_some(Action::Heal);
         match heal.or_else(|| partition_action(self.session.world(), clients)) {
             Some(action) => _ = self.try_action(action, ViewId::Stage),
@@ -22,7 +22,7 @@ impl Player {
     }
 
     /// Applies an action. If it only moves a member between sides, individually cut links stay cut.
-    pub fn act_keeping_cut_links(&mut self, action: Action) {
+    pub(crate) fn act_keeping_cut_links(&mut self, action: Action) {
         match action {
             Action::Partition { groups } => self.repartition(groups),
             Action::Heal => self.repartition(Vec::new()),
@@ -31,7 +31,7 @@ impl Player {
     }
 
     /// Cuts and heals links to partition the network into `groups`. Individually cut links stay cut.
-    pub fn repartition(&mut self, groups: Vec<Vec<NodeId>>) {
+    pub(crate) fn repartition(&mut self, groups: Vec<Vec<NodeId>>) {
         if !has_partial_cuts(&self.frame().partition_groups, &self.frame().faulty_links) {
             let action = match groups.len() {
                 0 | 1 => Action::Heal,

@@ -3,7 +3,7 @@
 use quorum_cluster::Action;
 
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-pub enum Permission {
+pub(crate) enum Permission {
     /// Seek, and change the playback speed.
     ControlPlayback,
     Write,
@@ -17,7 +17,7 @@ pub enum Permission {
 
 impl Permission {
     /// All permissions, with their names in the `allow` URL parameter.
-    pub const ALL: [(&'static str, Permission); 5] = [
+    pub(crate) const ALL: [(&'static str, Permission); 5] = [
         ("time", Permission::ControlPlayback),
         ("write", Permission::Write),
         ("crash", Permission::Crash),
@@ -48,19 +48,19 @@ impl Permission {
 
 /// The set of permissions that the user has. The default permits everything.
 #[derive(Clone, PartialEq, Eq, Debug, Default)]
-pub struct Permissions(Option<Vec<Permission>>);
+pub(crate) struct Permissions(Option<Vec<Permission>>);
 
 impl Permissions {
-    pub fn only(permissions: Vec<Permission>) -> Permissions {
+    pub(crate) fn only(permissions: Vec<Permission>) -> Permissions {
         Permissions(Some(permissions))
     }
 
-    pub fn permits(&self, permission: Permission) -> bool {
+    pub(crate) fn permits(&self, permission: Permission) -> bool {
         let list = self.0.as_ref();
         list.is_none_or(|list| list.contains(&permission))
     }
 
-    pub fn permits_action(&self, action: &Action) -> bool {
+    pub(crate) fn permits_action(&self, action: &Action) -> bool {
         self.permits(Permission::required_for(action))
     }
 }

@@ -23,7 +23,7 @@ const SPEED_RATIOS: [(u32, u32); 13] = [
 
 /// A playback speed: one of a few steps on a logarithmic scale from 1/1000× to 10× real time.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-pub struct Speed(usize);
+pub(crate) struct Speed(usize);
 
 /// The default is slow enough for a newcomer to read a message in flight.
 impl Default for Speed {
@@ -40,58 +40,58 @@ const IDLE_SPEEDUPS: [(u64, usize); 2] = [(300_000, 5), (8_000, 3)];
 
 impl Speed {
     /// The index of the fastest speed. The slowest has index 0.
-    pub const MAX_INDEX: usize = SPEED_RATIOS.len() - 1;
+    pub(crate) const MAX_INDEX: usize = SPEED_RATIOS.len() - 1;
 
     /// Returns the speed with index `step`, where 0 is the slowest. An index that is too large gives the fastest.
-    pub fn from_index(step: usize) -> Speed {
+    pub(crate) fn from_index(step: usize) -> Speed {
         Speed(step.min(Speed::MAX_INDEX))
     }
 
     /// Parses a speed label without its `×`, such as `1/20`.
-    pub fn from_label(label: &str) -> Option<Speed> {
+    pub(crate) fn from_label(label: &str) -> Option<Speed> {
         let mut all = (0..=Speed::MAX_INDEX).map(Speed::from_index);
         all.find(|speed| speed.label().trim_end_matches('×') == label)
     }
 
-    pub fn index(self) -> usize {
+    pub(crate) fn index(self) -> usize {
         self.0
     }
 
     /// Returns the next faster speed, saturating at the fastest.
-    pub fn faster(self) -> Speed {
+    pub(crate) fn faster(self) -> Speed {
         Speed::from_index(self.0 + 1)
     }
 
     /// Returns the next slower speed, saturating at the slowest.
-    pub fn slower(self) -> Speed {
+    pub(crate) fn slower(self) -> Speed {
         Speed(self.0.saturating_sub(1))
     }
 
     /// Returns the simulated microseconds per wall-clock millisecond.
-    pub fn us_per_ms(self) -> f64 {
+    pub(crate) fn us_per_ms(self) -> f64 {
         let (numerator, denominator) = SPEED_RATIOS[self.0];
         1_000.0 * f64::from(numerator) / f64::from(denominator)
     }
 
     /// Returns this speed as a multiple of the default speed.
-    pub fn relative_to_default(self) -> f64 {
+    pub(crate) fn relative_to_default(self) -> f64 {
         self.us_per_ms() / Speed::default().us_per_ms()
     }
 
     /// Returns [`Self::relative_to_default`] as text, such as `0.5×`. Formatting a float would enlarge every page.
-    pub fn relative_label(self) -> String {
+    pub(crate) fn relative_label(self) -> String {
         let hundredths = (self.relative_to_default() * 100.0).round() as u32;
         let text = format!("{}.{:02}", hundredths / 100, hundredths % 100);
         format!("{}×", text.trim_end_matches('0').trim_end_matches('.'))
     }
 
     /// Returns the speed as a factor, such as `1/20×`.
-    pub fn label(self) -> String {
+    pub(crate) fn label(self) -> String {
         format_ratio(SPEED_RATIOS[self.0])
     }
 
     /// Returns the speed in words, such as `20× slower`.
-    pub fn long_label(self) -> String {
+    pub(crate) fn long_label(self) -> String {
         describe_ratio(SPEED_RATIOS[self.0])
     }
 }
@@ -134,7 +134,7 @@ impl AutoSpeedState {
 
 /// The reason why simulated time is on hold although playback is on.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Default)]
-pub enum PlaybackHold {
+pub(crate) enum PlaybackHold {
     #[default]
     None,
     /// On hold for the given wall-clock microseconds, so that the user can look at an event.
@@ -145,7 +145,7 @@ pub enum PlaybackHold {
 
 /// A reason to suspend playback, which resumes by itself once no reason is left.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-pub enum PauseReason {
+pub(crate) enum PauseReason {
     /// The user is dragging the playhead.
     Scrubbing,
     /// The answer to *Why?* is open or loading.
@@ -156,7 +156,7 @@ pub enum PauseReason {
 
 /// The playback state. It converts wall-clock time to simulated time without losing fractions of a microsecond.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Default)]
-pub struct Playback {
+pub(crate) struct Playback {
     /// Whether playback is on. Simulated time still stands still for a [`PauseReason`] or a [`PlaybackHold`].
     pub is_playing: bool,
     pub speed: Speed,
@@ -181,7 +181,7 @@ pub struct Playback {
 
 impl Playback {
     /// Creates a playback that is playing at the default speed.
-    pub fn new_playing() -> Playback {
+    pub(crate) fn new_playing() -> Playback {
         Playback {
             is_playing: true,
             ..Playback::default()
@@ -189,7 +189,7 @@ impl Playback {
     }
 
     /// Returns the simulated microseconds per wall-clock millisecond, or 0 while time stands still.
-    pub fn rate(&self) -> f64 {
+    pub(crate) fn rate(&self) -> f64 {
         let (numerator, denominator) = self.speed_ratio();
         if self.is_playing && !self.is_suspended() && self.hold == PlaybackHold::None {
             1_000.0 * f64::from(numerator) / f64::from(denominator)
@@ -198,37 +198,37 @@ impl Playback {
         }
     }
 
-    pub fn set_paused_for(&mut self, reason: PauseReason, is_paused: bool) {
+    pub(crate) fn set_paused_for(&mut self, reason: PauseReason, is_paused: bool) {
         self.pause_reasons[reason as usize] = is_paused;
     }
 
-    pub fn is_paused_for(&self, reason: PauseReason) -> bool {
+    pub(crate) fn is_paused_for(&self, reason: PauseReason) -> bool {
         self.pause_reasons[reason as usize]
     }
 
     /// Returns whether any [`PauseReason`] applies.
-    pub fn is_suspended(&self) -> bool {
+    pub(crate) fn is_suspended(&self) -> bool {
         self.pause_reasons.contains(&true)
     }
 
     /// Returns whether playback is on, but on hold because of a [`PlaybackHold`].
-    pub fn is_on_hold(&self) -> bool {
+    pub(crate) fn is_on_hold(&self) -> bool {
         self.is_playing && !self.is_suspended() && self.hold != PlaybackHold::None
     }
 
     /// Returns whether the UI should show playback as on. That includes timed holds, but not waiting for the user.
-    pub fn appears_playing(&self) -> bool {
+    pub(crate) fn appears_playing(&self) -> bool {
         self.is_playing && self.hold != PlaybackHold::ForUser
     }
 
     /// Pauses or resumes playback, and ends any [`PlaybackHold`].
-    pub fn toggle(&mut self) {
+    pub(crate) fn toggle(&mut self) {
         self.is_playing = !self.appears_playing();
         self.hold = PlaybackHold::None;
     }
 
     /// Counts down a [`PlaybackHold::Timed`] by `wall_us`.
-    pub fn count_down_hold(&mut self, wall_us: u64) {
+    pub(crate) fn count_down_hold(&mut self, wall_us: u64) {
         if let PlaybackHold::Timed(left) = self.hold {
             self.hold = match left.saturating_sub(wall_us) {
                 0 => PlaybackHold::None,
@@ -238,7 +238,7 @@ impl Playback {
     }
 
     /// Converts elapsed wall-clock time to simulated microseconds at the fixed speed, including any idle speed-up.
-    pub fn wall_to_sim_us(&mut self, wall_us: u64) -> u64 {
+    pub(crate) fn wall_to_sim_us(&mut self, wall_us: u64) -> u64 {
         self.speedup_cooldown_us = self.speedup_cooldown_us.saturating_sub(wall_us);
         let (numerator, denominator) = SPEED_RATIOS[self.speed_with_speedup().0];
         let total =
@@ -249,7 +249,7 @@ impl Playback {
     }
 
     /// Records the wall-clock time that was played, and the time that was dropped because the machine is too slow.
-    pub fn record_wall_time(&mut self, passed_us: u64, lost_us: u64) {
+    pub(crate) fn record_wall_time(&mut self, passed_us: u64, lost_us: u64) {
         const SAMPLE_WINDOW_US: u64 = 1_000_000;
         let passed_us = self.played_and_dropped_us.0 + passed_us;
         let lost_us = self.played_and_dropped_us.1 + lost_us;
@@ -262,7 +262,7 @@ impl Playback {
     }
 
     /// Returns [`Self::long_speed_label`], or the achieved speed if the machine can't keep up.
-    pub fn actual_speed_label(&self) -> String {
+    pub(crate) fn actual_speed_label(&self) -> String {
         let (numerator, denominator) = SPEED_RATIOS[self.speed.0];
         match self.achieved_basis_points {
             Some(reached) if self.is_playing && !self.is_auto_speed() => {
@@ -274,19 +274,19 @@ impl Playback {
     }
 
     /// Speeds up playback while the cluster is idle, at most to real time. `idle_us` is the idle period's length.
-    pub fn speed_up_idle(&mut self, idle_us: u64) {
+    pub(crate) fn speed_up_idle(&mut self, idle_us: u64) {
         let found = IDLE_SPEEDUPS.iter().find(|(from, _)| idle_us >= *from);
         self.set_speedup_steps(found.map_or(0, |(_, steps)| *steps));
     }
 
     /// Disables [`Playback::speed_up_controller_wait`] for a few seconds, so that the user has time to act again.
-    pub fn record_user_input(&mut self) {
+    pub(crate) fn record_user_input(&mut self) {
         self.speedup_cooldown_us = 4_000_000;
     }
 
     /// Speeds up playback while the Kubernetes demo's controllers are waiting. `length_us` is the simulated length of
     /// the wait. It is never shortened below four real seconds, so that the user can read what they are waiting for.
-    pub fn speed_up_controller_wait(&mut self, length_us: u64) {
+    pub(crate) fn speed_up_controller_wait(&mut self, length_us: u64) {
         const MIN_READING_MS: f64 = 4_000.0;
         let leaves_time = |steps: &usize| {
             length_us as f64 / Speed::from_index(self.speed.0 + steps).us_per_ms() >= MIN_READING_MS
@@ -304,7 +304,7 @@ impl Playback {
     }
 
     /// Returns whether an idle period is speeding up playback. Never `true` if the chosen speed is real time or faster.
-    pub fn is_sped_up(&self) -> bool {
+    pub(crate) fn is_sped_up(&self) -> bool {
         self.speed_with_speedup() != self.speed
     }
 
@@ -327,21 +327,21 @@ impl Playback {
     }
 
     /// Returns the automatic or chosen speed in words, such as `70× slower`.
-    pub fn long_speed_label(&self) -> String {
+    pub(crate) fn long_speed_label(&self) -> String {
         describe_ratio(self.displayed_ratio())
     }
 
     /// Returns the automatic or chosen speed as a factor, such as `1/70×`.
-    pub fn speed_label(&self) -> String {
+    pub(crate) fn speed_label(&self) -> String {
         format_ratio(self.displayed_ratio())
     }
 
-    pub fn is_auto_speed(&self) -> bool {
+    pub(crate) fn is_auto_speed(&self) -> bool {
         self.auto_speed.is_some()
     }
 
     /// Lets the speed follow the cluster's activity automatically, until [`Playback::set_speed`] is called.
-    pub fn enable_auto_speed(&mut self) {
+    pub(crate) fn enable_auto_speed(&mut self) {
         self.auto_speed = Some(AutoSpeedState::default());
         (self.speedup_steps, self.sim_time_remainder) = (0, 0);
     }
@@ -393,7 +393,7 @@ impl Playback {
     }
 
     /// Sets a fixed speed, which turns automatic speed off.
-    pub fn set_speed(&mut self, speed: Speed) {
+    pub(crate) fn set_speed(&mut self, speed: Speed) {
         (self.speed, self.auto_speed) = (speed, None);
         (self.played_and_dropped_us, self.achieved_basis_points) = ((0, 0), None);
         self.sim_time_remainder = 0;

@@ -6,7 +6,7 @@ use quorum_view::narrator::EntryNaming;
 use quorum_view::playground::CLIENT_IDS;
 
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-pub struct Policy {
+pub(crate) struct Policy {
     /// The clients that have a form.
     pub clients: &'static [ClientId],
     /// Whether the user may act and seek. A scenario with `hide controls` only plays its steps.
@@ -34,7 +34,7 @@ pub struct Policy {
 
 /// The place of a code block, which its host page reports. The host page sets the block's size, and the app fits it.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-pub enum BlockMode {
+pub(crate) enum BlockMode {
     /// In the text of a page.
     Inline,
     Slide,
@@ -64,7 +64,7 @@ impl Default for Policy {
 
 impl Policy {
     /// Returns the policy of a route that shows no simulated run.
-    pub fn without_run() -> Policy {
+    pub(crate) fn without_run() -> Policy {
         Policy {
             cards: CardPlacement::None,
             corners: StageCorners::Buttons,
@@ -76,7 +76,7 @@ impl Policy {
 
 /// The unit of *Step*.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-pub enum StepMode {
+pub(crate) enum StepMode {
     /// A sentence of the status line.
     StatusLine,
     /// The unit that the user has chosen. The arrow keys step by single events.
@@ -85,7 +85,7 @@ pub enum StepMode {
 
 /// The place of the open card. One that doesn't fit on the stage is docked beside or below it.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-pub enum CardPlacement {
+pub(crate) enum CardPlacement {
     /// The route has no cards.
     None,
     /// On a stage that has the window to itself.
@@ -100,7 +100,7 @@ pub enum CardPlacement {
 
 /// The place of the answer to *Why?*.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-pub enum WhyPlacement {
+pub(crate) enum WhyPlacement {
     /// The route has no *Why?*.
     None,
     /// A section that suspends playback until it is closed.
@@ -111,7 +111,7 @@ pub enum WhyPlacement {
 
 /// The controls that cover the stage's upper corners.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-pub enum StageCorners {
+pub(crate) enum StageCorners {
     Free,
     /// The view switch and the network button, on a screen whose inspector and shortcuts act on the selection.
     Buttons,
@@ -121,7 +121,7 @@ pub enum StageCorners {
 
 /// The content that can be printed or saved as an image.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-pub enum Exports {
+pub(crate) enum Exports {
     /// No image, and the browser prints the page as it is.
     None,
     /// The current moment of the run, in the view that the user has chosen.

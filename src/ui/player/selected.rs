@@ -25,7 +25,7 @@ impl Default for Selected {
 }
 
 impl Selected {
-    pub fn first_member(session: &Session) -> Selected {
+    pub(crate) fn first_member(session: &Session) -> Selected {
         Selected {
             selection: Shared::new(Selection::first_member(session)),
             ..Selected::default()
@@ -34,22 +34,22 @@ impl Selected {
 }
 
 impl Player {
-    pub fn selection(&self) -> &Shared<Selection> {
+    pub(crate) fn selection(&self) -> &Shared<Selection> {
         &self.selected.selection
     }
 
     /// Returns the member that was selected last, even if something else is selected now.
-    pub fn selected_member(&self) -> NodeId {
+    pub(crate) fn selected_member(&self) -> NodeId {
         self.selected.member
     }
 
     /// Returns the selected network message, in flight or in its final state.
-    pub fn selected_message(&self) -> &Option<Shared<MessageView>> {
+    pub(crate) fn selected_message(&self) -> &Option<Shared<MessageView>> {
         &self.selected.message
     }
 
     /// Selects `target`. Returns `false` for an unknown member or a link from a member to itself.
-    pub fn select(&mut self, target: CommandTarget) -> bool {
+    pub(crate) fn select(&mut self, target: CommandTarget) -> bool {
         match target {
             CommandTarget::Member(member) if !self.frame().member_ids.contains(&member) => {
                 return false;
@@ -73,7 +73,7 @@ impl Player {
     }
 
     /// Applies `change` to the selection, then recomputes the commands that are available and permitted for it.
-    pub fn modify_selection(&mut self, change: impl FnOnce(&mut Selection)) {
+    pub(crate) fn modify_selection(&mut self, change: impl FnOnce(&mut Selection)) {
         let mut selection = (*self.selected.selection).clone();
         change(&mut selection);
         selection.refresh_commands(self.scene());

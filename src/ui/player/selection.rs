@@ -15,23 +15,23 @@ use std::collections::BTreeMap;
 const HOUR_US: i64 = 3_600_000_000;
 
 /// The input field for a fault's duration.
-pub const DURATION_INPUT_SPEC: NumberSpec = seconds_spec(key!("command.for"), 1);
+pub(crate) const DURATION_INPUT_SPEC: NumberSpec = seconds_spec(key!("command.for"), 1);
 /// The input field for a fault's start time.
-pub const START_TIME_INPUT_SPEC: NumberSpec = seconds_spec(key!("command.at"), 0);
+pub(crate) const START_TIME_INPUT_SPEC: NumberSpec = seconds_spec(key!("command.at"), 0);
 
 const fn seconds_spec(name: Key, min: i64) -> NumberSpec {
     NumberSpec {
         name,
         unit: Unit::Seconds,
         default: 1_000_000,
-        min: min,
+        min,
         max: HOUR_US,
     }
 }
 
 /// The selected member, link, client or message, with its available commands and the values entered for them.
 #[derive(Clone, PartialEq, Debug)]
-pub struct Selection {
+pub(crate) struct Selection {
     pub target: CommandTarget,
     /// The direction in which commands affect the selected network link: one way or both ways.
     pub direction: Direction,
@@ -62,19 +62,19 @@ impl Default for Selection {
 
 impl Selection {
     /// Creates a selection of the first member.
-    pub fn first_member(session: &Session) -> Selection {
+    pub(crate) fn first_member(session: &Session) -> Selection {
         let mut selection = Selection::default();
         selection.refresh_commands(session);
         selection
     }
 
     /// Recomputes the commands that are available for the selected member, link, client or message.
-    pub fn refresh_commands(&mut self, scene: &dyn Scene) {
+    pub(crate) fn refresh_commands(&mut self, scene: &dyn Scene) {
         self.commands = scene.commands(self.target, self.direction);
     }
 
     /// Returns the text for a parameter's input field: the entered text, or else the default value.
-    pub fn input_value(&self, parameter: Parameter) -> String {
+    pub(crate) fn input_value(&self, parameter: Parameter) -> String {
         let spec = parameter.spec();
         let typed = self.inputs.get(&parameter).cloned();
         typed.unwrap_or_else(|| spec.unit.format(spec.default))
@@ -84,7 +84,7 @@ impl Selection {
     ///
     /// # Errors
     /// Returns a message for the user if an input is invalid.
-    pub fn to_action(&self, world: &World, command: Command) -> Result<Action, String> {
+    pub(crate) fn to_action(&self, world: &World, command: Command) -> Result<Action, String> {
         let parameters = command.parameters().iter();
         let typed = parameters.filter_map(|key| Some((*key, self.inputs.get(key)?)));
         let values: Result<Vec<(Parameter, i64)>, String> = typed
@@ -106,7 +106,7 @@ impl Selection {
     }
 
     /// Returns the label of a command's button, including the entered duration if the fault can be temporary.
-    pub fn command_button_label(&self, view: &CommandView) -> String {
+    pub(crate) fn command_button_label(&self, view: &CommandView) -> String {
         let command = tr(view.command.label_key());
         let duration = self.duration_input.trim();
         if view.accepts_duration && !duration.is_empty() {
@@ -121,7 +121,7 @@ impl Selection {
 ///
 /// # Errors
 /// Returns a message for the user that names the field and gives an example or the valid range.
-pub fn parse_number_input(text: &str, spec: &NumberSpec) -> Result<i64, String> {
+pub(crate) fn parse_number_input(text: &str, spec: &NumberSpec) -> Result<i64, String> {
     parse_number(text, spec).map_err(|error| {
         let (name, unit) = (tr(spec.name), spec.unit);
         let text = text.trim();

@@ -6,7 +6,7 @@ use yew::Html;
 
 /// The refresh rate of a [`Tool`] (a UI panel's state) during playback. User input refreshes all tools immediately.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-pub enum RefreshFrequency {
+pub(crate) enum RefreshFrequency {
     /// In every frame, together with the stage (cluster diagram).
     EveryFrame,
     /// Whenever the side panels refresh, which is less often than every frame while the cluster stays busy.
@@ -17,7 +17,7 @@ pub enum RefreshFrequency {
 
 /// The state of a UI panel. Like a Yew component, it has a `Message`, `update` and `view`, but the page owns the state,
 /// so it outlives the panel's DOM. `tools/mod.rs` registers each tool.
-pub trait Tool: Default {
+pub(crate) trait Tool: Default {
     type Message;
     const REFRESH_FREQUENCY: RefreshFrequency = RefreshFrequency::WithSidePanels;
     /// The Wasm chunk that holds the tool's code. No method is called before it has loaded.
@@ -58,7 +58,7 @@ pub trait Tool: Default {
 /// A wrapper that tracks whether a [`Tool`] (a UI panel's state) needs a refresh. The tool becomes stale when it is
 /// borrowed mutably, or when [`Player::refresh_counter`] changes.
 #[derive(Default)]
-pub struct CachedTool<T> {
+pub(crate) struct CachedTool<T> {
     tool: T,
     /// The [`Player::refresh_counter`] at the last refresh; `None` after a mutable borrow.
     refreshed_version: Option<u64>,
@@ -66,7 +66,7 @@ pub struct CachedTool<T> {
 
 /// A lifecycle event that the page broadcasts to all tools.
 #[derive(Clone, Copy)]
-pub enum Lifecycle<'a> {
+pub(crate) enum Lifecycle<'a> {
     /// Calls [`Tool::refresh`] on stale tools.
     Refresh(&'a Player),
     /// Calls [`Tool::reset`] and [`Tool::start_run`], because the simulation run was replaced.
@@ -76,7 +76,7 @@ pub enum Lifecycle<'a> {
 }
 
 impl<T: Tool> CachedTool<T> {
-    pub fn apply(&mut self, event: Lifecycle) {
+    pub(crate) fn apply(&mut self, event: Lifecycle) {
         match event {
             Lifecycle::Refresh(player) => self.refresh(player),
             Lifecycle::NewRun(player) => {
@@ -88,7 +88,7 @@ impl<T: Tool> CachedTool<T> {
     }
 
     /// Calls [`Tool::refresh`] if the tool is stale.
-    pub fn refresh(&mut self, player: &Player) {
+    pub(crate) fn refresh(&mut self, player: &Player) {
         let version = Some(player.refresh_counter(T::REFRESH_FREQUENCY));
         if self.refreshed_version != version {
             self.tool.refresh(player);

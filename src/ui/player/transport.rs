@@ -31,24 +31,24 @@ pub(super) struct Pacing {
 impl Player {
     /// Sets whether the user is waiting for a console command, such as `sleep`. Automatic speed then plays idle time in
     /// real time.
-    pub fn set_console_waiting(&mut self, is_waiting: bool) {
+    pub(crate) fn set_console_waiting(&mut self, is_waiting: bool) {
         self.pacing.is_console_waiting = is_waiting;
     }
 
     /// Returns the position at which playback pauses by itself, if any.
-    pub fn auto_pause_at(&self) -> Option<Position> {
+    pub(crate) fn auto_pause_at(&self) -> Option<Position> {
         self.pacing.auto_pause_at
     }
 
     /// Returns the scene being shown: the incident replay if there is one, and otherwise the simulation session.
-    pub fn scene(&self) -> &dyn Scene {
+    pub(crate) fn scene(&self) -> &dyn Scene {
         match &self.incident {
             Some(incident) => &**incident,
             None => &self.session,
         }
     }
 
-    pub fn scene_mut(&mut self) -> &mut dyn Scene {
+    pub(crate) fn scene_mut(&mut self) -> &mut dyn Scene {
         match &mut self.incident {
             Some(incident) => &mut **incident,
             None => &mut self.session,
@@ -56,7 +56,7 @@ impl Player {
     }
 
     /// Pauses or resumes playback. An incident replay that has reached its end restarts.
-    pub fn toggle_playback(&mut self) {
+    pub(crate) fn toggle_playback(&mut self) {
         if let Some(incident) = &mut self.incident
             && incident.position() == incident.end()
         {
@@ -66,7 +66,7 @@ impl Player {
     }
 
     /// Pauses at the next or the previous sentence of the status line. Returns `false` if there is none.
-    pub fn step_status_line(&mut self, forward: bool) -> bool {
+    pub(crate) fn step_status_line(&mut self, forward: bool) -> bool {
         (self.playback.is_playing, self.playback.hold, self.error) =
             (false, PlaybackHold::None, None);
         self.pacing.auto_pause_at = None;
@@ -81,12 +81,12 @@ impl Player {
     }
 
     /// Returns whether the user has just tried to step past the last sentence.
-    pub fn has_no_next_status_line(&self) -> bool {
+    pub(crate) fn has_no_next_status_line(&self) -> bool {
         self.is_stepping() && self.pacing.found_no_next_status_line
     }
 
     /// Returns whether the run is paused where a step by sentence has left it.
-    pub fn is_stepping(&self) -> bool {
+    pub(crate) fn is_stepping(&self) -> bool {
         self.incident.is_none()
             && !self.playback.is_playing
             && self.pacing.stepped_to == Some((self.run_generation(), self.session.position()))
@@ -94,7 +94,11 @@ impl Player {
 
     /// Plays for `wall_us` of wall-clock time, or until `should_yield` returns `true`, and returns the unused time.
     /// Call [`Player::refresh`] afterwards to update the view model.
-    pub fn advance_time_slice(&mut self, wall_us: u64, should_yield: &dyn Fn() -> bool) -> u64 {
+    pub(crate) fn advance_time_slice(
+        &mut self,
+        wall_us: u64,
+        should_yield: &dyn Fn() -> bool,
+    ) -> u64 {
         if let Some(incident) = &mut self.incident {
             let faster = self.playback.speed.relative_to_default();
             if self.playback.rate() > 0.0 && !incident.advance(wall_us, faster) {
@@ -177,7 +181,7 @@ impl Player {
     }
 
     /// Returns the microseconds of simulated or replayed time that pass per wall-clock millisecond; 0 while paused.
-    pub fn rate(&self) -> f64 {
+    pub(crate) fn rate(&self) -> f64 {
         let rate = self.playback.rate();
         match &self.incident {
             Some(incident) if rate > 0.0 => {
@@ -188,19 +192,19 @@ impl Player {
     }
 
     /// Chooses the speed for the cluster's state at the playhead, if the speed is automatic.
-    pub fn update_auto_speed(&mut self) {
+    pub(crate) fn update_auto_speed(&mut self) {
         if self.playback.is_auto_speed() {
             self.update_speed_level();
         }
     }
 
     /// Returns the simulated time left in the idle period that playback is speeding through, if any.
-    pub fn remaining_idle_us(&self) -> Option<u64> {
+    pub(crate) fn remaining_idle_us(&self) -> Option<u64> {
         Some(self.pacing.idle_until?.since(self.session.now()))
     }
 
     /// Plays up to `position` and pauses there. A second call with the same position jumps there immediately.
-    pub fn play_to(&mut self, position: Position) {
+    pub(crate) fn play_to(&mut self, position: Position) {
         if self.playback.is_playing && self.pacing.auto_pause_at == Some(position) {
             return self.seek_position(position);
         }
@@ -210,7 +214,7 @@ impl Player {
 
     /// Predicts the wall-clock time until the next role change and until the next change to a Raft log. Assumes no user
     /// input.
-    pub fn time_until_changes(&self) -> NextChanges {
+    pub(crate) fn time_until_changes(&self) -> NextChanges {
         let rate = self.rate();
         let until = |at: SimTime| at.since(self.scene().position().time) as f64 / rate;
         if let Some(incident) = &self.incident {
@@ -232,13 +236,13 @@ impl Player {
     }
 
     /// Moves the playhead to `position` and pauses.
-    pub fn seek_position(&mut self, position: Position) {
+    pub(crate) fn seek_position(&mut self, position: Position) {
         (self.playback.is_playing, self.pacing.auto_pause_at) = (false, None);
         self.scene_mut().seek_position(position);
     }
 
     /// Moves the playhead to `time` and pauses.
-    pub fn seek_time(&mut self, time: SimTime) {
+    pub(crate) fn seek_time(&mut self, time: SimTime) {
         (self.playback.is_playing, self.pacing.auto_pause_at) = (false, None);
         self.scene_mut().seek(time);
     }

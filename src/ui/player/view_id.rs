@@ -4,7 +4,7 @@ use quorum_words::Key;
 
 /// An area of the page layout. In small windows, some areas open as sheets that cover the stage (cluster diagram).
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-pub enum PageArea {
+pub(crate) enum PageArea {
     /// The central area, with the cluster diagram or the sequence diagram.
     Stage,
     Log,
@@ -19,7 +19,7 @@ pub enum PageArea {
 }
 
 /// The static metadata of a view (panel, tab or dialog). A CSS selector field is empty if it doesn't apply to the view.
-pub struct ViewInfo {
+pub(crate) struct ViewInfo {
     pub area: PageArea,
     pub title: Key,
     /// The DOM `id` of the view's tab, if its area has tabs.
@@ -34,4 +34,4 @@ pub struct ViewInfo {
 
 /// The ID of a view (panel, tab or dialog): its row index in the table in `tools/mod.rs`.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-pub struct ViewId(pub(in crate::ui) u8);
+pub(crate) struct ViewId(pub(in crate::ui) u8);

@@ -31,28 +31,28 @@ pub(super) struct ViewModels {
 
 impl Player {
     /// Returns the view model for the stage.
-    pub fn frame(&self) -> &SharedFrame {
+    pub(crate) fn frame(&self) -> &SharedFrame {
         &self.models.frame
     }
 
     /// Returns a copy of [`Player::frame`] that is updated less often while the cluster stays busy.
-    pub fn side_panel_frame(&self) -> &SharedFrame {
+    pub(crate) fn side_panel_frame(&self) -> &SharedFrame {
         &self.models.side_panel_frame
     }
 
     /// Returns the view model of the Kubernetes demo, if the run has one.
-    pub fn kubernetes(&self) -> &Option<Shared<KubernetesView>> {
+    pub(crate) fn kubernetes(&self) -> &Option<Shared<KubernetesView>> {
         &self.models.kubernetes
     }
 
     /// Returns each client's latest request, unless that belongs to the setup.
-    pub fn latest_requests(&self) -> &Shared<Vec<RequestRow>> {
+    pub(crate) fn latest_requests(&self) -> &Shared<Vec<RequestRow>> {
         &self.models.latest_requests
     }
 
     /// Returns whether a request is listed. Those of a script's setup are not. Nor is a response from before a lesson's
     /// step once another action has followed it, since it may no longer match the cluster.
-    pub fn shows_request(&self, request: &RequestRow) -> bool {
+    pub(crate) fn shows_request(&self, request: &RequestRow) -> bool {
         let setup_operations = self.script.as_ref().map_or(0, |it| it.setup_operations);
         let is_outdated = || {
             let (end, step_start) = request.ended_at.zip(self.lesson_step_start)?;
@@ -63,27 +63,27 @@ impl Player {
     }
 
     /// Returns the status line.
-    pub fn narration(&self) -> &Narration {
+    pub(crate) fn narration(&self) -> &Narration {
         &self.models.narration
     }
 
     /// Returns the items that the current lesson text highlights.
-    pub fn highlights(&self) -> &Shared<Highlights> {
+    pub(crate) fn highlights(&self) -> &Shared<Highlights> {
         &self.models.highlights
     }
 
     /// Returns the simulated time past the playhead for which the frame includes upcoming messages.
-    pub fn look_ahead_us(&self) -> u64 {
+    pub(crate) fn look_ahead_us(&self) -> u64 {
         self.models.look_ahead_us
     }
 
     /// Shows the value of `key` in each member, until the user's next request.
-    pub fn show_key(&mut self, key: &str) {
+    pub(crate) fn show_key(&mut self, key: &str) {
         self.models.shown_key.select(key);
     }
 
     /// Removes the messages in flight and *Why?* until the next refresh, because prerendered HTML can't operate them.
-    pub fn prepare_for_prerendering(&mut self) {
+    pub(crate) fn prepare_for_prerendering(&mut self) {
         self.models.narration.has_answer = false;
         self.models.frame.messages_in_flight = Default::default();
     }
@@ -96,18 +96,18 @@ impl Player {
     }
 
     /// Returns the status line, which describes the latest event, as plain text.
-    pub fn status_line_text(&self) -> String {
+    pub(crate) fn status_line_text(&self) -> String {
         let frame = &self.models.frame;
         frame.names.plain_text(&frame.status_line)
     }
 
     /// Returns a counter that increases whenever the UI panels with the given refresh frequency need a refresh.
-    pub fn refresh_counter(&self, priority: RefreshFrequency) -> u64 {
+    pub(crate) fn refresh_counter(&self, priority: RefreshFrequency) -> u64 {
         self.models.refresh_counters[priority as usize]
     }
 
     /// Recomputes the cluster diagram's view model at the playhead, including messages to be sent within `ahead_us`.
-    pub fn refresh(&mut self, ahead_us: u64) {
+    pub(crate) fn refresh(&mut self, ahead_us: u64) {
         self.models.look_ahead_us = ahead_us;
         self.pacing.fast_forward = self
             .pacing
@@ -179,7 +179,7 @@ impl Player {
 
     /// Sets the items that the lesson highlights. Refreshes the cluster diagram if needed, because heartbeats are
     /// labelled only while network messages are highlighted or selected.
-    pub fn set_highlights(&mut self, highlights: Shared<Highlights>) {
+    pub(crate) fn set_highlights(&mut self, highlights: Shared<Highlights>) {
         let before = std::mem::replace(&mut self.models.highlights, highlights);
         if before.has_messages() != self.models.highlights.has_messages() {
             self.refresh(self.models.look_ahead_us);
@@ -187,7 +187,7 @@ impl Player {
     }
 
     /// Copies the cluster diagram's view model to the side panels, and marks those panels as needing a refresh.
-    pub fn sync_side_panels(&mut self) {
+    pub(crate) fn sync_side_panels(&mut self) {
         // A tool that refreshes in every frame may keep part of its data in step with the side panels.
         for frequency in [
             RefreshFrequency::EveryFrame,
@@ -199,12 +199,12 @@ impl Player {
     }
 
     /// Marks the tools with [`RefreshFrequency::Throttled`] as stale, so that they recompute their expensive data.
-    pub fn invalidate_detail_panels(&mut self) {
+    pub(crate) fn invalidate_detail_panels(&mut self) {
         self.models.refresh_counters[RefreshFrequency::Throttled as usize] += 1;
     }
 
     /// Returns whether a simulation event has happened since [`Player::refresh`], or will within `ahead_us`.
-    pub fn needs_refresh(&self, ahead_us: u64) -> bool {
+    pub(crate) fn needs_refresh(&self, ahead_us: u64) -> bool {
         let until = self.session.now().after(ahead_us);
         let next = self.session.world().next_time();
         let is_near = next.is_some_and(|at| at <= until) && self.incident.is_none();
@@ -225,7 +225,7 @@ impl Player {
     }
 
     /// Returns whether the side panels' view model is older than the cluster diagram's.
-    pub fn are_panels_stale(&self) -> bool {
+    pub(crate) fn are_panels_stale(&self) -> bool {
         self.models.side_panel_frame.event_count != self.models.frame.event_count
             || self.models.side_panel_frame.health.write_availability
                 != self.models.frame.health.write_availability

@@ -3,7 +3,7 @@
 use quorum_view::inspector::why::Topic;
 
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Default)]
-pub enum WhyQuery {
+pub(crate) enum WhyQuery {
     /// No question. The panel suggests some.
     #[default]
     None,
@@ -14,7 +14,7 @@ pub enum WhyQuery {
 }
 
 impl WhyQuery {
-    pub fn topic(self) -> Option<Topic> {
+    pub(crate) fn topic(self) -> Option<Topic> {
         match self {
             WhyQuery::Topic(topic) => Some(topic),
             _ => None,

@@ -19,7 +19,7 @@ pub(super) struct LocalizedText(BTreeMap<String, String>);
 
 impl LocalizedText {
     /// Returns the text in the current language, or else in English.
-    pub fn get(&self) -> String {
+    pub(crate) fn get(&self) -> String {
         let text = self.0.get(language().code()).or(self.0.get("en"));
         text.cloned().unwrap_or_default()
     }
@@ -71,28 +71,28 @@ impl LessonDocument {
     }
 
     /// Returns the file in the current language, or else the English one.
-    pub fn current_translation(&self) -> &Translation {
+    pub(crate) fn current_translation(&self) -> &Translation {
         let mut files = self.translations.iter();
         let current = files.find(|file| file.language == language());
         current.unwrap_or(&self.translations[0])
     }
 
-    pub fn lesson(&self) -> &Lesson {
+    pub(crate) fn lesson(&self) -> &Lesson {
         &self.current_translation().lesson
     }
 
-    pub fn title(&self) -> String {
+    pub(crate) fn title(&self) -> String {
         self.lesson().title.clone()
     }
 
     /// Returns the `lang` attribute for the document's text if it falls back to English, otherwise `None`.
-    pub fn fallback_lang_tag(&self) -> Option<&'static str> {
+    pub(crate) fn fallback_lang_tag(&self) -> Option<&'static str> {
         let actual = self.current_translation().language;
         (actual != language()).then(|| actual.tag())
     }
 
     /// Returns the number of members in the lesson's initial cluster.
-    pub fn member_count(&self) -> usize {
+    pub(crate) fn member_count(&self) -> usize {
         self.translations[0].lesson.script.start.options.members
     }
 }
@@ -178,14 +178,14 @@ impl FaqQuestion {
     }
 
     /// Returns the key of the script's `put` commands, unless they have several. The scenes contain only the values.
-    pub fn written_key(&self) -> Option<&str> {
+    pub(crate) fn written_key(&self) -> Option<&str> {
         let lines = self.document.current_translation().source.lines();
         let mut keys = lines.filter_map(|line| line.strip_prefix("put ")?.split(' ').next());
         keys.next().filter(|first| keys.all(|key| key == *first))
     }
 
     /// Returns the cluster state that the page shows before the animation plays.
-    pub fn initial_state(&self) -> &ClusterState {
+    pub(crate) fn initial_state(&self) -> &ClusterState {
         &self.scenes[self.initial_scene_index].end_state
     }
 }
@@ -207,7 +207,7 @@ pub(super) struct SiteContent {
 }
 
 impl SiteContent {
-    pub fn read(files: &Files) -> Result<SiteContent, String> {
+    pub(crate) fn read(files: &Files) -> Result<SiteContent, String> {
         let content = SiteContent {
             course: read_groups(COURSE_PATH, files, |name: String| {
                 LessonDocument::read("lessons", &name, files)
@@ -245,34 +245,34 @@ impl SiteContent {
         Ok(())
     }
 
-    pub fn lessons(&self) -> impl Iterator<Item = &LessonDocument> {
+    pub(crate) fn lessons(&self) -> impl Iterator<Item = &LessonDocument> {
         self.course.iter().flat_map(|group| &group.items)
     }
 
     /// Returns the parts of the course, without the puzzles.
-    pub fn parts(&self) -> &[Group<LessonDocument>] {
+    pub(crate) fn parts(&self) -> &[Group<LessonDocument>] {
         &self.course[..self.course.len() - usize::from(self.puzzles().is_some())]
     }
 
-    pub fn puzzles(&self) -> Option<&Group<LessonDocument>> {
+    pub(crate) fn puzzles(&self) -> Option<&Group<LessonDocument>> {
         self.course[1..].last()
     }
 
-    pub fn questions(&self) -> impl Iterator<Item = &FaqQuestion> {
+    pub(crate) fn questions(&self) -> impl Iterator<Item = &FaqQuestion> {
         self.faq.iter().flat_map(|group| &group.items)
     }
 
-    pub fn first_lesson(&self) -> &LessonDocument {
+    pub(crate) fn first_lesson(&self) -> &LessonDocument {
         &self.course[0].items[0]
     }
 
     /// Finds a lesson by name, ignoring any URL parameters after it, as in `keys&step=2`.
-    pub fn find_lesson(&self, target: &str) -> Option<&LessonDocument> {
+    pub(crate) fn find_lesson(&self, target: &str) -> Option<&LessonDocument> {
         self.lessons()
             .find(|lesson| target.split('&').next() == Some(&lesson.name))
     }
 
-    pub fn find_question(&self, name: &str) -> Option<&FaqQuestion> {
+    pub(crate) fn find_question(&self, name: &str) -> Option<&FaqQuestion> {
         self.questions()
             .find(|question| question.config.name == name)
     }

@@ -75,7 +75,7 @@ pub(super) struct HtmlInterner(Vec<String>);
 
 impl HtmlInterner {
     /// Returns the index of a fragment, adding it if it is new.
-    pub fn intern(&mut self, html: &str) -> usize {
+    pub(crate) fn intern(&mut self, html: &str) -> usize {
         let known = self.0.iter().position(|part| part == html);
         known.unwrap_or_else(|| {
             self.0.push(html.to_owned());
@@ -84,7 +84,7 @@ impl HtmlInterner {
     }
 
     /// Splits `html` after each `</div>` and `</g>`, and returns the indexes of the interned fragments.
-    pub fn split_and_intern(&mut self, html: &str) -> Vec<usize> {
+    pub(crate) fn split_and_intern(&mut self, html: &str) -> Vec<usize> {
         let pieces = html
             .split_inclusive("</div>")
             .flat_map(|piece| piece.split_inclusive("</g>"));

@@ -58,7 +58,7 @@ struct Output {
 ///
 /// # Errors
 /// Returns a message that names the invalid source file.
-pub async fn prerender(input: String) -> Result<String, String> {
+pub(crate) async fn prerender(input: String) -> Result<String, String> {
     let rendering = chunk_entry_point(input);
     #[cfg(feature = "split")]
     let rendering = rendering.await;

@@ -6,9 +6,9 @@ use crate::ui::router::RouteId;
 use quorum_words::Language;
 
 /// Pairs of a condition and a chunk's name. A condition is `route:NAME`, `language:TAG`, or a URL parameter of `chunk_table!`.
-pub type Preloads = Vec<(String, &'static str)>;
+pub(crate) type Preloads = Vec<(String, &'static str)>;
 
-pub fn preloads() -> Preloads {
+pub(crate) fn preloads() -> Preloads {
     let for_route = |id: RouteId| {
         (
             format!("route:{}", id.name()),

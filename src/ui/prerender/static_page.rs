@@ -41,7 +41,7 @@ pub(super) struct StaticPage {
 }
 
 impl PageDraft {
-    pub async fn render(self) -> StaticPage {
+    pub(crate) async fn render(self) -> StaticPage {
         let path = |language| format!("{}/{}", self.folder, page_url_suffix(language));
         let root = "../".repeat(self.folder.split('/').count());
         let description = self.description.replace('`', "");

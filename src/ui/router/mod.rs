@@ -7,7 +7,7 @@ mod query;
 #[cfg(test)]
 mod tests;
 
-pub use parameters::{
+pub(crate) use parameters::{
     ALWAYS_ON_FEATURES, DefaultRoute, Lifetime, PANEL_NAMES, Parameter, ValueType,
 };
 
@@ -16,7 +16,7 @@ const SCRIPT_PREFIX: &str = "#s=";
 const INCIDENT_PREFIX: &str = "#n=";
 
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-pub enum RouteId {
+pub(crate) enum RouteId {
     /// The playground with the top bar, the course and the FAQ.
     Home,
     /// The playground on its own.
@@ -36,7 +36,7 @@ pub enum RouteId {
 
 /// The origin of a scenario with captions.
 #[derive(Clone, PartialEq, Eq, Debug)]
-pub enum ScenarioSource {
+pub(crate) enum ScenarioSource {
     /// The text of an author's script.
     Script(String),
     /// The name of a built-in scenario.
@@ -44,7 +44,7 @@ pub enum ScenarioSource {
 }
 
 impl RouteId {
-    pub const ALL: [RouteId; 10] = [
+    pub(crate) const ALL: [RouteId; 10] = [
         RouteId::Home,
         RouteId::Playground,
         RouteId::Workbench,
@@ -58,7 +58,7 @@ impl RouteId {
     ];
 
     /// Returns the name that the loader and the previews use.
-    pub fn name(self) -> &'static str {
+    pub(crate) fn name(self) -> &'static str {
         match self {
             RouteId::Home => "home",
             RouteId::Playground => "playground",
@@ -74,14 +74,14 @@ impl RouteId {
     }
 
     /// Returns the query of a link to the route.
-    pub fn url(self) -> String {
+    pub(crate) fn url(self) -> String {
         Location::new(self).to_url()
     }
 }
 
 /// A route with its content and settings: everything that a URL says.
 #[derive(Clone, PartialEq, Eq, Debug)]
-pub struct Location {
+pub(crate) struct Location {
     pub route: RouteId,
     /// The parameters, except those that only select a route. A lesson in the fragment is here too, as `lesson`.
     parameters: Vec<(String, String)>,
@@ -90,7 +90,7 @@ pub struct Location {
 }
 
 impl Location {
-    pub fn new(route: RouteId) -> Location {
+    pub(crate) fn new(route: RouteId) -> Location {
         Location {
             route,
             parameters: Vec::new(),
@@ -99,31 +99,31 @@ impl Location {
     }
 
     /// Returns the location of a lesson, given its name, its path or the fragment that contains it.
-    pub fn of_lesson(lesson: &str) -> Location {
+    pub(crate) fn of_lesson(lesson: &str) -> Location {
         Location::new(RouteId::Lesson).with(Parameter::Lesson, lesson)
     }
 
     /// Returns the location at which the playground plays `script`.
-    pub fn of_script(script: &str) -> Location {
+    pub(crate) fn of_script(script: &str) -> Location {
         Location::new(RouteId::Playground).with_script(script)
     }
 
     /// Returns the location at which *Put a cluster in your notes* edits `script`.
-    pub fn of_editor(script: &str) -> Location {
+    pub(crate) fn of_editor(script: &str) -> Location {
         Location::new(RouteId::Notes).with_script(script)
     }
 
-    pub fn with_script(self, script: &str) -> Location {
+    pub(crate) fn with_script(self, script: &str) -> Location {
         self.with_fragment(SCRIPT_PREFIX.to_owned() + &query::encode_fragment(script))
     }
 
     /// Returns the script in the fragment.
-    pub fn script(&self) -> Option<String> {
+    pub(crate) fn script(&self) -> Option<String> {
         self.fragment.strip_prefix(SCRIPT_PREFIX).map(query::decode)
     }
 
     /// Interprets the query and the fragment of `url`. `is_framed` is whether the app is in an iframe.
-    pub fn parse(url: &str, is_framed: bool) -> Location {
+    pub(crate) fn parse(url: &str, is_framed: bool) -> Location {
         let (url, fragment) = url.split_at(url.find('#').unwrap_or(url.len()));
         let mut location = Location::new(RouteId::Home);
         for (name, value) in query::parse(url.split_once('?').map_or("", |it| it.1)) {
@@ -219,7 +219,7 @@ impl Location {
     }
 
     /// Returns the query and the fragment, to be appended to the app's base URL.
-    pub fn to_url(&self) -> String {
+    pub(crate) fn to_url(&self) -> String {
         let mut url = self.clone();
         let selector = match self.route {
             RouteId::Home => self
@@ -252,22 +252,22 @@ impl Location {
         query::format(&url.parameters) + &url.fragment
     }
 
-    pub fn parameters(&self) -> &[(String, String)] {
+    pub(crate) fn parameters(&self) -> &[(String, String)] {
         &self.parameters
     }
 
-    pub fn get(&self, parameter: Parameter) -> Option<&str> {
+    pub(crate) fn get(&self, parameter: Parameter) -> Option<&str> {
         let mut pairs = self.parameters.iter();
         let (_, value) = pairs.find(|(name, _)| name == parameter.name())?;
         Some(value)
     }
 
-    pub fn has(&self, parameter: Parameter) -> bool {
+    pub(crate) fn has(&self, parameter: Parameter) -> bool {
         self.get(parameter).is_some()
     }
 
     /// Sets a parameter, or removes it for `None`.
-    pub fn set(&mut self, parameter: Parameter, value: Option<&str>) {
+    pub(crate) fn set(&mut self, parameter: Parameter, value: Option<&str>) {
         self.set_by_name(parameter.name(), value);
     }
 
@@ -285,17 +285,17 @@ impl Location {
         }
     }
 
-    pub fn with(mut self, parameter: Parameter, value: &str) -> Location {
+    pub(crate) fn with(mut self, parameter: Parameter, value: &str) -> Location {
         self.set(parameter, Some(value));
         self
     }
 
-    pub fn with_fragment(self, fragment: String) -> Location {
+    pub(crate) fn with_fragment(self, fragment: String) -> Location {
         Location { fragment, ..self }
     }
 
     /// Returns the fragment if it contains a run.
-    pub fn run_fragment(&self) -> Option<&str> {
+    pub(crate) fn run_fragment(&self) -> Option<&str> {
         let has_run = self
             .fragment
             .split(['#', '&'])
@@ -310,12 +310,12 @@ impl Location {
     }
 
     /// Returns whether the location has a scenario, and a route that plays it.
-    pub fn has_scenario(&self) -> bool {
+    pub(crate) fn has_scenario(&self) -> bool {
         matches!(self.route, RouteId::Playground | RouteId::Embed) && self.names_scenario()
     }
 
     /// Returns the scenario to play. A script takes precedence over a name.
-    pub fn scenario(&self) -> Option<ScenarioSource> {
+    pub(crate) fn scenario(&self) -> Option<ScenarioSource> {
         self.has_scenario().then(|| match self.script() {
             Some(text) => ScenarioSource::Script(text),
             None => ScenarioSource::BuiltIn(
@@ -328,11 +328,11 @@ impl Location {
     }
 
     /// Returns the encoded incident in the fragment.
-    pub fn incident(&self) -> Option<&str> {
+    pub(crate) fn incident(&self) -> Option<&str> {
         self.fragment.strip_prefix(INCIDENT_PREFIX)
     }
 
-    pub fn with_incident(self, code: Option<&str>) -> Location {
+    pub(crate) fn with_incident(self, code: Option<&str>) -> Location {
         self.with_fragment(
             code.map(|it| format!("{INCIDENT_PREFIX}{it}"))
                 .unwrap_or_default(),
@@ -340,7 +340,7 @@ impl Location {
     }
 
     /// Returns the location of another route, with the settings that last for the visit.
-    pub fn moved_to(&self, route: RouteId) -> Location {
+    pub(crate) fn moved_to(&self, route: RouteId) -> Location {
         let visit_parameters = self
             .parameters
             .iter()
@@ -352,7 +352,7 @@ impl Location {
     }
 
     /// Removes the run and the parameters that describe its start, so that a reload resumes the saved run.
-    pub fn clear_start(&mut self) {
+    pub(crate) fn clear_start(&mut self) {
         self.parameters
             .retain(|(name, _)| lifetime_of(name) != Lifetime::Start);
         if self.run_fragment().is_some() {
@@ -361,7 +361,7 @@ impl Location {
     }
 
     /// Returns whether both locations start the same run, with the same permissions.
-    pub fn has_same_start(&self, other: &Location) -> bool {
+    pub(crate) fn has_same_start(&self, other: &Location) -> bool {
         let mut compared = Parameter::ALL.iter().filter(|parameter| {
             parameter.info().lifetime == Lifetime::Start || **parameter == Parameter::Allow
         });

@@ -7,13 +7,13 @@ use super::RouteId::{
 use quorum_script::BlockView;
 
 /// The panels that `show` can list.
-pub const PANEL_NAMES: [&str; 4] = ["log", "write", "console", "timeline"];
+pub(crate) const PANEL_NAMES: [&str; 4] = ["log", "write", "console", "timeline"];
 /// The words without effect in `show` and `allow`. They name features that are always on.
-pub const ALWAYS_ON_FEATURES: [&str; 3] = ["stage", "play", ""];
+pub(crate) const ALWAYS_ON_FEATURES: [&str; 3] = ["stage", "play", ""];
 
 /// The values that a parameter accepts.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-pub enum ValueType {
+pub(crate) enum ValueType {
     /// Any text, or none. The code that uses the value reports its errors.
     Text,
     /// One of these words. The second field has the examples for the error message.
@@ -32,7 +32,7 @@ pub enum ValueType {
 
 /// The time for which a parameter stays in the URL.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-pub enum Lifetime {
+pub(crate) enum Lifetime {
     /// Until a reload can resume the run or the lesson from storage. The parameter describes its start.
     Start,
     /// Until the user moves to another route or lesson.
@@ -42,7 +42,7 @@ pub enum Lifetime {
 
 /// The route of a URL that has only this parameter.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-pub enum DefaultRoute {
+pub(crate) enum DefaultRoute {
     /// A route that `Location::select_route` chooses by this parameter.
     OwnRoute,
     /// The workbench, because the parameter configures a run.
@@ -50,14 +50,15 @@ pub enum DefaultRoute {
     Home,
 }
 
-pub struct ParameterInfo {
+pub(crate) struct ParameterInfo {
     pub name: &'static str,
     pub value_type: ValueType,
     /// The routes on which the parameter has an effect.
     pub routes: &'static [RouteId],
     pub lifetime: Lifetime,
     pub default_route: DefaultRoute,
-    /// Whether `<quorum-cluster>` has an attribute of this name.
+    /// Whether `<quorum-cluster>` has an attribute of this name. Tests compare that element and the manual with it.
+    #[cfg(test)]
     pub is_attribute: bool,
 }
 
@@ -65,13 +66,13 @@ macro_rules! parameters {
     ($($variant:ident $name:literal $value_type:expr, $routes:expr, $lifetime:ident, $default_route:ident, $is_attribute:literal;)*) => {
         /// A URL parameter that the app knows. `docs/embedding.md` describes each.
         #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Debug)]
-        pub enum Parameter { $($variant,)* }
+        pub(crate) enum Parameter { $($variant,)* }
 
         impl Parameter {
             /// All parameters, in the order in which a URL lists them.
-            pub const ALL: &[Parameter] = &[$(Parameter::$variant,)*];
+            pub(crate) const ALL: &[Parameter] = &[$(Parameter::$variant,)*];
 
-            pub fn info(self) -> &'static ParameterInfo {
+            pub(crate) fn info(self) -> &'static ParameterInfo {
                 use ValueType::*;
                 const INFOS: &[ParameterInfo] = &[$(ParameterInfo {
                     name: $name,
@@ -79,6 +80,7 @@ macro_rules! parameters {
                     routes: &$routes,
                     lifetime: Lifetime::$lifetime,
                     default_route: DefaultRoute::$default_route,
+                    #[cfg(test)]
                     is_attribute: $is_attribute,
                 },)*];
                 &INFOS[self as usize]
@@ -126,18 +128,18 @@ parameters! {
 }
 
 impl Parameter {
-    pub fn named(name: &str) -> Option<Parameter> {
+    pub(crate) fn named(name: &str) -> Option<Parameter> {
         Parameter::ALL
             .iter()
             .copied()
             .find(|parameter| parameter.name() == name)
     }
 
-    pub fn name(self) -> &'static str {
+    pub(crate) fn name(self) -> &'static str {
         self.info().name
     }
 
-    pub fn applies_to(self, route: RouteId) -> bool {
+    pub(crate) fn applies_to(self, route: RouteId) -> bool {
         self.info().routes.contains(&route)
     }
 }

@@ -17,16 +17,16 @@ const ESCAPED: &AsciiSet = &NON_ALPHANUMERIC
 /// The characters to escape in a fragment. A parenthesis or a final full stop would end a link in Markdown or a chat.
 const ESCAPED_IN_FRAGMENT: &AsciiSet = &NON_ALPHANUMERIC.remove(b'-').remove(b':');
 
-pub fn encode_fragment(text: &str) -> String {
+pub(crate) fn encode_fragment(text: &str) -> String {
     utf8_percent_encode(text, ESCAPED_IN_FRAGMENT).collect()
 }
 
-pub fn decode(text: &str) -> String {
+pub(crate) fn decode(text: &str) -> String {
     percent_decode_str(text).decode_utf8_lossy().into_owned()
 }
 
 /// Returns the names and values of a query without its `?`.
-pub fn parse(query: &str) -> impl Iterator<Item = (String, String)> {
+pub(crate) fn parse(query: &str) -> impl Iterator<Item = (String, String)> {
     let decode = |text: &str| decode(&text.replace('+', " "));
     let pairs = query
         .split('&')
@@ -37,7 +37,7 @@ pub fn parse(query: &str) -> impl Iterator<Item = (String, String)> {
 }
 
 /// Returns the query with its `?`, or nothing if there are no parameters.
-pub fn format(parameters: &[(String, String)]) -> String {
+pub(crate) fn format(parameters: &[(String, String)]) -> String {
     let mut query = String::new();
     for (name, value) in parameters {
         query.push(if query.is_empty() { '?' } else { '&' });

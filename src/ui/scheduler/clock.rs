@@ -19,7 +19,7 @@ const MAX_LAG_MS: f64 = 250.0;
 
 /// A message from the [`FrameClock`] to the root component.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-pub enum Tick {
+pub(crate) enum Tick {
     /// Advance the simulation by the elapsed wall-clock time.
     Advance,
     /// Re-render. `changed` is whether the preceding `Advance` changed anything visible.
@@ -28,7 +28,7 @@ pub enum Tick {
 
 /// The input to [`FrameClock::sync_with_playback`].
 #[derive(Clone, Copy, PartialEq, Debug)]
-pub struct PlaybackState {
+pub(crate) struct PlaybackState {
     /// The simulated time at the playhead.
     pub now: SimTime,
     /// The simulated time at the end of the current timeline branch.
@@ -43,7 +43,7 @@ pub struct PlaybackState {
 }
 
 /// The timer that drives playback by emitting [`Tick`]s to a callback.
-pub struct FrameClock {
+pub(crate) struct FrameClock {
     on_tick: Callback<Tick>,
     frame_timer: Option<Timeout>,
     render_timer: Option<Timeout>,
@@ -62,7 +62,7 @@ pub struct FrameClock {
 
 impl FrameClock {
     /// Creates a stopped clock.
-    pub fn new(on_tick: Callback<Tick>, reduced_motion: bool) -> FrameClock {
+    pub(crate) fn new(on_tick: Callback<Tick>, reduced_motion: bool) -> FrameClock {
         Animator::with(|animator| animator.set_reduced_motion(reduced_motion));
         FrameClock {
             on_tick,
@@ -78,7 +78,7 @@ impl FrameClock {
     }
 
     /// Returns the wall-clock time since the last call, or `None` while playback is paused.
-    pub fn take_elapsed_us(&mut self) -> Option<u64> {
+    pub(crate) fn take_elapsed_us(&mut self) -> Option<u64> {
         let last = self.advanced_to_ms?;
         let elapsed_ms = (now_ms() - last).max(0.0);
         self.advanced_to_ms = Some(last + elapsed_ms);
@@ -87,7 +87,7 @@ impl FrameClock {
 
     /// Carries unfinished work over to the next tick. `left_us` is the elapsed wall-clock time that remains to be
     /// simulated, and `took_ms` is the time spent simulating. Returns the microseconds of excess lag that are dropped.
-    pub fn carry_over_lag(&mut self, left_us: u64, took_ms: f64) -> u64 {
+    pub(crate) fn carry_over_lag(&mut self, left_us: u64, took_ms: f64) -> u64 {
         self.simulating_since_render_ms += took_ms;
         self.is_simulation_lagging = left_us > 0;
         let left_ms = left_us as f64 / 1_000.0;
@@ -98,43 +98,43 @@ impl FrameClock {
     }
 
     /// Returns whether the simulation is lagging and should advance again before the next render.
-    pub fn is_catching_up(&self) -> bool {
+    pub(crate) fn is_catching_up(&self) -> bool {
         self.is_simulation_lagging && self.simulating_since_render_ms < self.catch_up_budget_ms
     }
 
     /// Marks the frame timer as expired. Call it on [`Tick::Advance`].
-    pub fn clear_frame_timer(&mut self) {
+    pub(crate) fn clear_frame_timer(&mut self) {
         self.frame_timer = None;
     }
 
     /// Emits [`Tick::Render`] after a short delay, in which the browser can paint a frame.
-    pub fn schedule_render(&mut self, changed: bool) {
+    pub(crate) fn schedule_render(&mut self, changed: bool) {
         let on_tick = self.on_tick.clone();
         let render = move || on_tick.emit(Tick::Render { changed });
         self.render_timer = Some(Timeout::new(RENDER_DELAY_MS, render));
     }
 
     /// Cancels any pending [`Tick::Render`] and starts timing the render. Call it before every re-render.
-    pub fn before_render(&mut self) {
+    pub(crate) fn before_render(&mut self) {
         self.render_timer = None;
         (self.render_start_ms, self.simulating_since_render_ms) = (now_ms(), 0.0);
     }
 
     /// Records the render time in `schedule`; call it from `rendered`. Skips the first render, which is unusually slow.
-    pub fn after_render(&mut self, schedule: &mut FrameSchedule, first: bool) {
+    pub(crate) fn after_render(&mut self, schedule: &mut FrameSchedule, first: bool) {
         if !first {
             schedule.record_render_time(now_ms() - self.render_start_ms);
         }
         self.catch_up_budget_ms = schedule.catch_up_budget_ms();
     }
 
-    pub fn is_render_pending(&self) -> bool {
+    pub(crate) fn is_render_pending(&self) -> bool {
         self.render_timer.is_some()
     }
 
     /// Updates the animations to match `state`, and schedules the next [`Tick::Advance`] during playback. `rendered` is
     /// whether a re-render follows. Extra calls, such as after user input, don't disturb running animations.
-    pub fn sync_with_playback(&mut self, state: PlaybackState, rendered: bool) {
+    pub(crate) fn sync_with_playback(&mut self, state: PlaybackState, rendered: bool) {
         let wall = self.advanced_to_ms.unwrap_or_else(now_ms);
         if rendered
             || state.rate == 0.0

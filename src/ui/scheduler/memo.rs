@@ -10,7 +10,7 @@ use yew::prelude::*;
 use yew::virtual_dom::{Key, VComp};
 
 /// A props struct with its own `view` method. [`memo()`] calls `view` again only when the props have changed.
-pub trait Memo: PartialEq + 'static {
+pub(crate) trait Memo: PartialEq + 'static {
     fn view(&self) -> Html;
 }
 
@@ -61,11 +61,11 @@ fn view_memoized(memo: Rc<dyn AnyMemo>, key: Option<Key>) -> Html {
 }
 
 /// Renders `memo` as a child component that re-renders only when `memo` changes.
-pub fn memo(memo: impl Memo) -> Html {
+pub(crate) fn memo(memo: impl Memo) -> Html {
     view_memoized(Rc::new(memo), None)
 }
 
 /// Like [`memo()`], but with a Yew `key`, for items of a list.
-pub fn keyed_memo(key: u64, memo: impl Memo) -> Html {
+pub(crate) fn keyed_memo(key: u64, memo: impl Memo) -> Html {
     view_memoized(Rc::new(memo), Some(Key::from(key)))
 }

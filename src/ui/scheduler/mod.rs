@@ -27,9 +27,9 @@ mod render_slots;
 mod schedule;
 mod shared;
 
-pub use clock::{FrameClock, PlaybackState, Tick};
-pub use memo::{Memo, keyed_memo, memo};
-pub use motion::{Animator, FrozenAt, MessagePath, MotionKind, view_animated};
-pub use render_slots::{RenderSlots, Slot};
-pub use schedule::{FrameSchedule, MAX_WALL_US_PER_FRAME, NextChanges};
-pub use shared::{Shared, SharedList};
+pub(crate) use clock::{FrameClock, PlaybackState, Tick};
+pub(crate) use memo::{Memo, keyed_memo, memo};
+pub(crate) use motion::{Animator, FrozenAt, MessagePath, MotionKind, view_animated};
+pub(crate) use render_slots::{RenderSlots, Slot};
+pub(crate) use schedule::{FrameSchedule, MAX_WALL_US_PER_FRAME, NextChanges};
+pub(crate) use shared::{Shared, SharedList};

@@ -17,7 +17,7 @@ use yew::prelude::*;
 
 /// The path of a network message across the stage (cluster diagram).
 #[derive(Clone, Copy, PartialEq, Debug)]
-pub struct MessagePath {
+pub(crate) struct MessagePath {
     pub sent_at: SimTime,
     pub arrives_at: SimTime,
     /// The time at which the message stopped, if the network is holding it.
@@ -30,7 +30,7 @@ pub struct MessagePath {
 
 impl MessagePath {
     /// Returns the fraction of the path covered so far. With reduced motion, messages stay in the middle.
-    pub fn progress(&self, now: SimTime, reduced_motion: bool) -> f64 {
+    pub(crate) fn progress(&self, now: SimTime, reduced_motion: bool) -> f64 {
         if reduced_motion {
             return 0.5 * self.max_progress;
         }
@@ -39,7 +39,7 @@ impl MessagePath {
     }
 
     /// Returns whether the message is visible. A held message, or one stopped by a cut link, stays visible.
-    pub fn is_visible(&self, now: SimTime) -> bool {
+    pub(crate) fn is_visible(&self, now: SimTime) -> bool {
         self.held_since.is_some()
             || self.max_progress < 1.0
             || (self.sent_at..=self.arrives_at).contains(&now)
@@ -48,7 +48,7 @@ impl MessagePath {
 
 /// The way in which an animated element changes with simulated time.
 #[derive(Clone, PartialEq, Debug)]
-pub enum MotionKind {
+pub(crate) enum MotionKind {
     /// Text that shows the time at the playhead.
     ClockText,
     /// An SVG arc with the given radius that shows the elapsed part of a timer.
@@ -265,7 +265,7 @@ fn timeline_css_offset(window: Window, width: u32, time: SimTime) -> String {
 
 /// The global registry of animated elements, which it updates directly in the DOM.
 #[derive(Default)]
-pub struct Animator {
+pub(crate) struct Animator {
     timing: Timing,
     elements: BTreeMap<u64, AnimatedElement>,
     last_id: u64,
@@ -283,14 +283,14 @@ thread_local! {
 
 impl Animator {
     /// Calls `work` with the global animator.
-    pub fn with<T>(work: impl FnOnce(&mut Animator) -> T) -> T {
+    pub(crate) fn with<T>(work: impl FnOnce(&mut Animator) -> T) -> T {
         ANIMATOR.with_borrow_mut(work)
     }
 
     /// Moves all animated elements to their positions at the simulated time `now`. `end` is the end of the current
     /// timeline branch, and `wall` is the wall-clock time in milliseconds that corresponds to `now`. `rate` is the
     /// playback speed in simulated microseconds per wall-clock millisecond.
-    pub fn update(&mut self, now: SimTime, end: SimTime, wall: f64, rate: f64) {
+    pub(crate) fn update(&mut self, now: SimTime, end: SimTime, wall: f64, rate: f64) {
         let before = self.timing;
         let (at, since) = before.wall_sim_anchor;
         let expected = since.0 as f64 + (wall - at) * rate;
@@ -342,7 +342,7 @@ impl Animator {
         }
     }
 
-    pub fn set_reduced_motion(&mut self, reduced: bool) {
+    pub(crate) fn set_reduced_motion(&mut self, reduced: bool) {
         self.timing.reduced_motion = reduced;
     }
 
@@ -369,7 +369,7 @@ impl Animator {
 }
 
 #[derive(Properties, PartialEq)]
-pub struct AnimatedProps {
+pub(crate) struct AnimatedProps {
     pub tag: &'static str,
     pub class: &'static str,
     pub motion: MotionKind,
@@ -379,10 +379,10 @@ pub struct AnimatedProps {
 
 /// A Yew context that freezes all animated descendants at the given simulated time.
 #[derive(Clone, Copy, PartialEq, Debug)]
-pub struct FrozenAt(pub SimTime);
+pub(crate) struct FrozenAt(pub SimTime);
 
 /// A component that renders one element and keeps it registered with the [`Animator`] while it is mounted.
-pub struct Animated {
+pub(crate) struct Animated {
     frozen_at: Option<FrozenAt>,
     _subscription: Option<ContextHandle<FrozenAt>>,
     id: u64,
@@ -390,7 +390,7 @@ pub struct Animated {
 }
 
 /// Renders a `tag` element that the [`Animator`] moves or updates, as `motion` describes, without re-rendering.
-pub fn view_animated(
+pub(crate) fn view_animated(
     tag: &'static str,
     class: &'static str,
     motion: MotionKind,

@@ -9,7 +9,7 @@ use yew::prelude::*;
 
 /// A part of the page that re-renders only in every second frame under steady load.
 #[derive(Clone, Copy)]
-pub enum Slot {
+pub(crate) enum Slot {
     /// The inspector panel. Under load, frames alternate between re-rendering this panel and all the other slots.
     Inspector,
     TopBar,
@@ -24,7 +24,7 @@ const SLOT_COUNT: usize = 5;
 /// A cache of each [`Slot`]'s last `Html`. Under load, the slots are split into two halves that re-render in alternate
 /// frames, and the skipped half is served from this cache.
 #[derive(Default)]
-pub struct RenderSlots {
+pub(crate) struct RenderSlots {
     renders_slots_alternately: bool,
     is_second_group_turn: bool,
     /// Whether the result of user input has yet to be rendered.
@@ -36,19 +36,19 @@ pub struct RenderSlots {
 
 impl RenderSlots {
     /// Makes the next render include all slots, even if a clock tick comes first.
-    pub fn invalidate_all(&mut self) {
+    pub(crate) fn invalidate_all(&mut self) {
         self.renders_slots_alternately = false;
         self.has_pending_input = true;
     }
 
     /// Records that the page has rendered. Call it from the root component's `rendered`.
-    pub fn after_page_render(&mut self) {
+    pub(crate) fn after_page_render(&mut self) {
         self.has_pending_input = false;
     }
 
     /// Starts a frame. Returns `true` if a re-render is needed, because `changed` is set or a [`Slot`] is out of date.
     /// If `busy`, frames alternate between re-rendering the inspector and re-rendering the other slots.
-    pub fn begin_frame(&mut self, busy: bool, changed: bool) -> bool {
+    pub(crate) fn begin_frame(&mut self, busy: bool, changed: bool) -> bool {
         let busy = busy && !self.has_pending_input;
         let should_render = changed || self.has_stale_slots;
         if should_render {
@@ -60,7 +60,7 @@ impl RenderSlots {
     }
 
     /// Calls `view` if the slot re-renders in this frame, and otherwise returns its cached `Html`.
-    pub fn render_or_cached(&self, slot: Slot, view: impl FnOnce() -> Html) -> Html {
+    pub(crate) fn render_or_cached(&self, slot: Slot, view: impl FnOnce() -> Html) -> Html {
         let cached = &mut self.cache.borrow_mut()[slot as usize];
         let second = !matches!(slot, Slot::Inspector);
         if !self.renders_slots_alternately || second == self.is_second_group_turn {

@@ -5,7 +5,7 @@
 //! the stage (cluster diagram) can animate messages that are sent between frames.
 
 /// The most wall-clock time that one frame advances playback by, so that it doesn't jump after the tab was suspended.
-pub const MAX_WALL_US_PER_FRAME: u64 = 1_500_000;
+pub(crate) const MAX_WALL_US_PER_FRAME: u64 = 1_500_000;
 /// The minimum time between two frames while the browser animates network messages. It is also the maximum time between
 /// two frames while messages are not animated, as during fast playback.
 const MIN_DELAY_MS: u32 = 95;
@@ -40,7 +40,7 @@ const _: () = assert!(
 
 /// The wall-clock time until the next visible changes in the simulation, assuming no user input.
 #[derive(Clone, Copy, PartialEq, Debug, Default)]
-pub struct NextChanges {
+pub(crate) struct NextChanges {
     /// The time until a member's role, term or votes change; `None` if not soon.
     pub until_role_change_ms: Option<f64>,
     /// The time until a Raft log or a client command makes progress; `None` if not soon.
@@ -50,7 +50,7 @@ pub struct NextChanges {
 /// The policy for when to re-render during playback. The `Default` value throttles nothing and never simulates past the
 /// playhead to precompute animations.
 #[derive(Clone, Debug, Default)]
-pub struct FrameSchedule {
+pub(crate) struct FrameSchedule {
     /// Whether the sequence diagram is shown instead of the cluster diagram.
     pub is_sequence_view: bool,
     /// Whether the app runs live in a browser. Only then are refreshes throttled and animations precomputed.
@@ -65,7 +65,7 @@ pub struct FrameSchedule {
 
 impl FrameSchedule {
     /// Creates the schedule for the live app, which throttles refreshes and precomputes animations.
-    pub fn new_throttled(reduced_motion: bool) -> FrameSchedule {
+    pub(crate) fn new_throttled(reduced_motion: bool) -> FrameSchedule {
         FrameSchedule {
             is_throttling_enabled: true,
             reduced_motion,
@@ -75,7 +75,7 @@ impl FrameSchedule {
     }
 
     /// Adds a render's duration to the moving average.
-    pub fn record_render_time(&mut self, ms: f64) {
+    pub(crate) fn record_render_time(&mut self, ms: f64) {
         self.avg_render_ms += (ms - self.avg_render_ms) / 4.0;
     }
 
@@ -91,21 +91,21 @@ impl FrameSchedule {
 
     /// Returns the time that a lagging simulation may spend catching up between two renders. It grows with the render
     /// time, so that rendering doesn't starve the simulation.
-    pub fn catch_up_budget_ms(&self) -> f64 {
+    pub(crate) fn catch_up_budget_ms(&self) -> f64 {
         const RENDER_TIME_FACTOR: f64 = 4.0;
         (self.avg_render_ms * RENDER_TIME_FACTOR)
             .clamp(f64::from(MIN_DELAY_MS), f64::from(FRAME_DELAY_RANGE_MS.0))
     }
 
     /// Returns whether rendering is so slow, and frames so rare, that each frame should re-render the whole page.
-    pub fn is_slow_machine(&self) -> bool {
+    pub(crate) fn is_slow_machine(&self) -> bool {
         self.regular_frame_delay_ms() > 2 * FRAME_DELAY_RANGE_MS.0
     }
 
     /// Returns how far to simulate past the playhead while an idle period is fast-forwarded at `rate`. `idle_us` is the
     /// idle time that remains. Returns 0 if the idle period outlasts the next frame. Otherwise returns `idle_us` plus
     /// [`Self::look_ahead_us`] for the normal speed, `base_rate`.
-    pub fn idle_look_ahead_us(&self, idle_us: u64, rate: f64, base_rate: f64) -> u64 {
+    pub(crate) fn idle_look_ahead_us(&self, idle_us: u64, rate: f64, base_rate: f64) -> u64 {
         let reach_us = f64::from(self.regular_frame_delay_ms() + LOOK_AHEAD_MARGIN_MS) * rate;
         if idle_us as f64 <= reach_us {
             idle_us + self.look_ahead_us(base_rate)
@@ -116,7 +116,7 @@ impl FrameSchedule {
 
     /// Returns how far to simulate past the playhead in order to precompute message animations: to just after the next
     /// frame. Returns 0 while paused, with reduced motion, or if playback is too fast to follow messages.
-    pub fn look_ahead_us(&self, rate: f64) -> u64 {
+    pub(crate) fn look_ahead_us(&self, rate: f64) -> u64 {
         if self.is_throttling_enabled && !self.reduced_motion && rate <= MAX_LOOK_AHEAD_RATE {
             (f64::from(self.regular_frame_delay_ms() + LOOK_AHEAD_MARGIN_MS) * rate) as u64
         } else {
@@ -125,19 +125,19 @@ impl FrameSchedule {
     }
 
     /// Returns whether the Raft logs change too often for each change to get its own frame.
-    pub fn is_under_steady_load(&self, rate: f64) -> bool {
+    pub(crate) fn is_under_steady_load(&self, rate: f64) -> bool {
         self.early_frame_budget < EARLY_FRAME_COST && self.look_ahead_us(rate) > 0
     }
 
     /// Returns whether the user can follow individual events: playback is paused, or slow and not under steady load.
-    pub fn can_user_follow_events(&self, rate: f64) -> bool {
+    pub(crate) fn can_user_follow_events(&self, rate: f64) -> bool {
         rate == 0.0 || self.look_ahead_us(rate) > 0 && !self.is_under_steady_load(rate)
     }
 
     /// Returns the delay until the next frame. The delay is shortened if a member's role is about to change. It is also
     /// shortened if a Raft log is about to change, but that is rate-limited: under steady load, a frame per log change
     /// would be expensive and too fast to follow.
-    pub fn next_delay_ms(&mut self, rate: f64, next: NextChanges) -> u32 {
+    pub(crate) fn next_delay_ms(&mut self, rate: f64, next: NextChanges) -> u32 {
         if self.look_ahead_us(rate) == 0 {
             let role_ms = next.until_role_change_ms;
             let role_ms = role_ms.map_or(MIN_DELAY_MS, |ms| ms.ceil() as u32);
@@ -160,26 +160,26 @@ impl FrameSchedule {
     }
 
     /// Adds elapsed playback time to the timers that throttle the side panels and expensive data.
-    pub fn record_elapsed(&mut self, wall_us: u64) {
+    pub(crate) fn record_elapsed(&mut self, wall_us: u64) {
         self.since_panel_refresh_us = self.since_panel_refresh_us.saturating_add(wall_us);
         self.since_details_refresh_us = self.since_details_refresh_us.saturating_add(wall_us);
     }
 
     /// Returns whether the side panels may refresh now. They are throttled only under steady load.
-    pub fn are_panels_due(&self) -> bool {
+    pub(crate) fn are_panels_due(&self) -> bool {
         !self.is_throttling_enabled
             || self.early_frame_budget >= EARLY_FRAME_COST
             || self.since_panel_refresh_us >= PANEL_INTERVAL_US
     }
 
     /// Restarts the side panels' throttle interval.
-    pub fn mark_panels_refreshed(&mut self) {
+    pub(crate) fn mark_panels_refreshed(&mut self) {
         self.since_panel_refresh_us = 0;
     }
 
     /// Returns whether data that is expensive to compute, such as explanations and tables, is due for a refresh. If so,
     /// restarts the interval until the next refresh.
-    pub fn take_details_refresh_due(&mut self, rate: f64) -> bool {
+    pub(crate) fn take_details_refresh_due(&mut self, rate: f64) -> bool {
         let due = !self.is_throttling_enabled
             || rate == 0.0
             || self.since_details_refresh_us >= DETAILS_INTERVAL_US;
@@ -191,7 +191,7 @@ impl FrameSchedule {
 
     /// Creates an interactive schedule whose early-frame budget is used up, as under steady load.
     #[cfg(test)]
-    pub fn with_empty_budget(reduced: bool) -> FrameSchedule {
+    pub(crate) fn with_empty_budget(reduced: bool) -> FrameSchedule {
         FrameSchedule {
             early_frame_budget: 0,
             ..FrameSchedule::new_throttled(reduced)

@@ -6,14 +6,14 @@ use std::rc::Rc;
 
 /// An `Rc` whose `PartialEq` compares pointers, which makes it cheap to compare in props.
 #[derive(Debug)]
-pub struct Shared<T>(Rc<T>);
+pub(crate) struct Shared<T>(Rc<T>);
 
 impl<T> Shared<T> {
-    pub fn new(value: T) -> Self {
+    pub(crate) fn new(value: T) -> Self {
         Shared(Rc::new(value))
     }
 
-    pub fn to_rc(&self) -> Rc<T> {
+    pub(crate) fn to_rc(&self) -> Rc<T> {
         self.0.clone()
     }
 }
@@ -46,14 +46,14 @@ impl<T> Deref for Shared<T> {
 
 impl<T: PartialEq> Shared<T> {
     /// Replaces the value unless `new` equals it, in which case the pointer stays and nothing re-renders.
-    pub fn set_if_changed(&mut self, new: T) {
+    pub(crate) fn set_if_changed(&mut self, new: T) {
         if *self.0 != new {
             self.0 = Rc::new(new);
         }
     }
 
     /// Like [`Shared::set_if_changed`], for an optional value.
-    pub fn set_option_if_changed(old: &mut Option<Shared<T>>, new: Option<T>) {
+    pub(crate) fn set_option_if_changed(old: &mut Option<Shared<T>>, new: Option<T>) {
         match (old.as_mut(), new) {
             (Some(old), Some(new)) => old.set_if_changed(new),
             (_, new) => *old = new.map(Shared::new),
@@ -61,7 +61,7 @@ impl<T: PartialEq> Shared<T> {
     }
 
     /// Replaces a list, but keeps the pointer of each item that equals the new item with the same key.
-    pub fn reconcile_list<K: PartialEq>(
+    pub(crate) fn reconcile_list<K: PartialEq>(
         old: &mut SharedList<T>,
         new: Vec<T>,
         key: impl Fn(&T) -> K,
@@ -81,4 +81,4 @@ impl<T: PartialEq> Shared<T> {
 }
 
 /// A list in which both the whole and each item are compared by pointer.
-pub type SharedList<T> = Shared<Vec<Shared<T>>>;
+pub(crate) type SharedList<T> = Shared<Vec<Shared<T>>>;

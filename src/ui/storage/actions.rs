@@ -3,14 +3,14 @@
 use quorum_timeline::{RecordedAction, Saved};
 
 /// A run without regard to its playhead, its duration and the names of its branches.
-pub struct RunActions(Saved);
+pub(crate) struct RunActions(Saved);
 
 impl RunActions {
-    pub fn new(saved: Saved) -> RunActions {
+    pub(crate) fn new(saved: Saved) -> RunActions {
         RunActions(saved)
     }
 
-    pub fn is_empty(&self) -> bool {
+    pub(crate) fn is_empty(&self) -> bool {
         self.0
             .branches
             .iter()
@@ -19,12 +19,12 @@ impl RunActions {
     }
 
     /// Returns whether a reload can open the run, which it can't beyond the limits of a recording.
-    pub fn is_within_limits(&self) -> bool {
+    pub(crate) fn is_within_limits(&self) -> bool {
         self.0.check().is_ok()
     }
 
     /// Returns whether this run is `other` or continues it, so that nothing is lost if it replaces `other`.
-    pub fn contains(&self, other: &RunActions) -> bool {
+    pub(crate) fn contains(&self, other: &RunActions) -> bool {
         if (self.0.seed, &self.0.options) != (other.0.seed, &other.0.options) {
             return false;
         }
@@ -38,7 +38,7 @@ impl RunActions {
         })
     }
 
-    pub fn is_same(&self, other: &RunActions) -> bool {
+    pub(crate) fn is_same(&self, other: &RunActions) -> bool {
         self.contains(other) && other.contains(self)
     }
 

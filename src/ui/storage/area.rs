@@ -3,7 +3,7 @@
 use std::cell::RefCell;
 use std::collections::BTreeMap;
 
-pub trait StorageArea {
+pub(crate) trait StorageArea {
     fn get(&self, key: &str) -> Option<String>;
     /// Returns `false`, and keeps the old value, if the area is full or blocked.
     fn set(&self, key: &str, value: &str) -> bool;

@@ -1,16 +1,16 @@
 //! Stored lists of `name:value` entries, separated by spaces. Lesson progress and quiz scores have this form.
 
 #[derive(Clone, PartialEq, Eq, Debug, Default)]
-pub struct EntryList(pub String);
+pub(crate) struct EntryList(pub String);
 
 impl EntryList {
-    pub fn get(&self, name: &str) -> Option<&str> {
+    pub(crate) fn get(&self, name: &str) -> Option<&str> {
         let (_, value) = entries(&self.0).find(|(other, _)| *other == name)?;
         Some(value)
     }
 
     /// Sets the value of an entry. A new or changed entry moves to the end, and an empty value removes it.
-    pub fn set(&mut self, name: &str, value: &str) {
+    pub(crate) fn set(&mut self, name: &str, value: &str) {
         if self.get(name).unwrap_or_default() == value {
             return;
         }
@@ -22,7 +22,7 @@ impl EntryList {
         self.0 = text.trim_start().to_owned();
     }
 
-    pub fn names(&self) -> impl Iterator<Item = &str> {
+    pub(crate) fn names(&self) -> impl Iterator<Item = &str> {
         entries(&self.0).map(|(name, _)| name)
     }
 }

@@ -44,7 +44,7 @@ impl StorageArea for IframeArea {
 }
 
 impl RunStore {
-    pub fn for_iframe(
+    pub(crate) fn for_iframe(
         tab: Rc<dyn StorageArea>,
         site: Rc<dyn StorageArea>,
         clock: Clock,

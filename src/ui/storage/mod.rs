@@ -10,20 +10,20 @@ mod recent;
 mod saved_work;
 mod slot;
 
-pub use actions::RunActions;
+pub(crate) use actions::RunActions;
 pub(crate) use area::MemoryArea;
-pub use area::StorageArea;
-pub use entry_list::EntryList;
-pub use saved_work::{
+pub(crate) use area::StorageArea;
+pub(crate) use entry_list::EntryList;
+pub(crate) use saved_work::{
     Clock, Draft, DraftMessage, DraftStore, LESSON_EDITOR, NOTES_EDITOR_PREFIX, SavedWork,
 };
-pub use slot::{LessonOrigin, RunSlot, StoredConsole, StoredRun, run_checksum};
+pub(crate) use slot::{LessonOrigin, RunSlot, StoredConsole, StoredRun, run_checksum};
 
 use super::browser::{student_key_prefix, unix_time_us, window};
 use area::BrowserArea;
 use std::rc::Rc;
 
-pub struct RunStore {
+pub(crate) struct RunStore {
     /// The runs that are transient, or that didn't fit in `tab`.
     memory: Rc<dyn StorageArea>,
     /// Session storage, so that tabs don't overwrite each other.
@@ -53,7 +53,11 @@ impl Default for RunStore {
 }
 
 impl RunStore {
-    pub fn new(tab: Rc<dyn StorageArea>, site: Rc<dyn StorageArea>, clock: Clock) -> RunStore {
+    pub(crate) fn new(
+        tab: Rc<dyn StorageArea>,
+        site: Rc<dyn StorageArea>,
+        clock: Clock,
+    ) -> RunStore {
         RunStore::with_work(tab.clone(), site.clone(), SavedWork::new(tab, site, clock))
     }
 
@@ -72,7 +76,7 @@ impl RunStore {
         store
     }
 
-    pub fn in_browser(is_framed: bool) -> RunStore {
+    pub(crate) fn in_browser(is_framed: bool) -> RunStore {
         let [tab, site] = [window().session_storage(), window().local_storage()].map(|it| {
             Rc::new(BrowserArea {
                 storage: it.ok().flatten(),
@@ -88,12 +92,12 @@ impl RunStore {
     }
 
     /// Returns whether a run with user actions is only in memory, because storage is full or blocked.
-    pub fn has_failed(&self) -> bool {
+    pub(crate) fn has_failed(&self) -> bool {
         self.has_unsaved_run || self.unsaved_recent.is_some()
     }
 
     /// Returns whether this document saves the run of `slot` in browser storage.
-    pub fn is_persistent(&self, slot: RunSlot) -> bool {
+    pub(crate) fn is_persistent(&self, slot: RunSlot) -> bool {
         self.areas(slot)
             .any(|it| it.is_persistent(&slot.key("run")))
     }
@@ -127,14 +131,14 @@ impl RunStore {
     }
 
     /// Returns the step of a lesson at which this tab was before a reload, unless the URL has it.
-    pub fn last_lesson_step(&self) -> Option<LessonOrigin> {
+    pub(crate) fn last_lesson_step(&self) -> Option<LessonOrigin> {
         self.load_from_tab(RunSlot::Lesson)
             .filter(|_| self.saves_lesson_step)?
             .origin
     }
 
     /// Deletes the runs of cleared lessons. `shown` is such a run: earlier releases didn't record its lesson.
-    pub fn remove_cleared(&mut self, shown: &RunActions) {
+    pub(crate) fn remove_cleared(&mut self, shown: &RunActions) {
         let is_obsolete = |store: &RunStore, run: &StoredRun| match run.origin {
             Some(_) => store.is_cleared(run),
             None => {
@@ -156,19 +160,19 @@ impl RunStore {
     }
 
     /// Returns this tab's run, or else that of the last visit.
-    pub fn load(&self, slot: RunSlot) -> Option<StoredRun> {
+    pub(crate) fn load(&self, slot: RunSlot) -> Option<StoredRun> {
         self.areas(slot).find_map(|it| self.read(slot, it))
     }
 
     /// Does the same as [`RunStore::load`], but skips a run without user actions.
-    pub fn load_with_user_actions(&self, slot: RunSlot) -> Option<StoredRun> {
+    pub(crate) fn load_with_user_actions(&self, slot: RunSlot) -> Option<StoredRun> {
         self.areas(slot)
             .filter_map(|it| self.read(slot, it))
             .find(|it| it.has_user_actions)
     }
 
     /// Writes `run` to its slot. `last_code` is its code at the last write. Returns the user's run that it has replaced.
-    pub fn save(
+    pub(crate) fn save(
         &mut self,
         run: &StoredRun,
         actions: &RunActions,
@@ -216,7 +220,7 @@ impl RunStore {
     }
 
     /// Writes a newer state of `run`, wherever the slot still has it as `last_code`.
-    pub fn save_state(&self, run: &StoredRun, last_code: &str) {
+    pub(crate) fn save_state(&self, run: &StoredRun, last_code: &str) {
         for area in self.areas_containing(run.slot, last_code) {
             // After a failure, the run resumes at an earlier moment.
             if !self.is_cleared(run) {
@@ -226,7 +230,7 @@ impl RunStore {
     }
 
     /// Moves a run that can't be opened from its slot to the list, so that it isn't retried on every visit.
-    pub fn move_to_recent(&mut self, run: &StoredRun) {
+    pub(crate) fn move_to_recent(&mut self, run: &StoredRun) {
         self.keep_in_recent(run);
         for area in self
             .areas_containing(run.slot, &run.code)

@@ -40,7 +40,7 @@ fn from_line(line: &str) -> Option<StoredRun> {
 
 impl RunStore {
     /// Returns the recent runs, newest first.
-    pub fn recent(&self) -> Vec<StoredRun> {
+    pub(crate) fn recent(&self) -> Vec<StoredRun> {
         let stored = self.site.get(KEY);
         let mut runs: Vec<StoredRun> = match &self.unsaved_recent {
             // Unless another tab has changed the list since.
@@ -76,7 +76,7 @@ impl RunStore {
 
     /// Puts `run` first, in the place of its earlier versions. `before` is the run before the latest action, which may
     /// have deleted others.
-    pub fn record_action(
+    pub(crate) fn record_action(
         &mut self,
         run: &StoredRun,
         actions: &RunActions,
@@ -97,7 +97,7 @@ impl RunStore {
     }
 
     /// Updates the playhead of `run` in the list. Returns whether the list has the run or a continuation of it.
-    pub fn update_recent(&mut self, run: &StoredRun) -> bool {
+    pub(crate) fn update_recent(&mut self, run: &StoredRun) -> bool {
         let (mut runs, mut is_listed) = (self.recent(), false);
         let Some(actions) = run.actions() else {
             return runs.iter().any(|it| it.code == run.code);
@@ -120,7 +120,7 @@ impl RunStore {
     }
 
     /// Makes sure that a run which leaves its slot is in the list.
-    pub fn keep_in_recent(&mut self, run: &StoredRun) {
+    pub(crate) fn keep_in_recent(&mut self, run: &StoredRun) {
         if !self.update_recent(run) {
             let mut runs = self.recent();
             runs.insert(0, run.clone());

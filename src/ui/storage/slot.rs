@@ -5,7 +5,7 @@ use quorum_timeline::Saved;
 
 /// A place for one run, from which a reload resumes it.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-pub enum RunSlot {
+pub(crate) enum RunSlot {
     Workbench,
     Lesson,
     Home,
@@ -25,7 +25,7 @@ impl RunSlot {
     ];
 
     /// Returns the prefix of the slot's keys.
-    pub fn prefix(self) -> &'static str {
+    pub(crate) fn prefix(self) -> &'static str {
         match self {
             RunSlot::Workbench => "quorum.",
             RunSlot::Lesson => "quorum.lesson.",
@@ -70,7 +70,7 @@ impl RunSlot {
 
 /// The place in a lesson at which a run was saved.
 #[derive(Clone, PartialEq, Eq, Debug)]
-pub struct LessonOrigin {
+pub(crate) struct LessonOrigin {
     pub lesson: String,
     /// The zero-based step, or the number of steps for the summary.
     pub step: usize,
@@ -80,7 +80,7 @@ pub struct LessonOrigin {
 
 /// The console of a run, in the console's own encodings. Both texts are empty if it hasn't been used.
 #[derive(Clone, PartialEq, Eq, Debug, Default)]
-pub struct StoredConsole {
+pub(crate) struct StoredConsole {
     /// The files and the command history.
     pub files: String,
     /// The latest output of each branch.
@@ -88,7 +88,7 @@ pub struct StoredConsole {
 }
 
 #[derive(Clone, PartialEq, Eq, Debug)]
-pub struct StoredRun {
+pub(crate) struct StoredRun {
     pub slot: RunSlot,
     /// The encoded session.
     pub code: String,
@@ -104,7 +104,7 @@ pub struct StoredRun {
 
 impl StoredRun {
     /// Creates a run with user actions from the values of the keys `run`, `at`, `about`, `files` and `output`.
-    pub fn from_fields(
+    pub(crate) fn from_fields(
         slot: RunSlot,
         [code, state, metadata, files, output]: [String; 5],
     ) -> StoredRun {
@@ -143,7 +143,7 @@ impl StoredRun {
     }
 
     /// Returns `None` if the run is damaged, or from a later version.
-    pub fn actions(&self) -> Option<RunActions> {
+    pub(crate) fn actions(&self) -> Option<RunActions> {
         Saved::from_text(&self.code).ok().map(RunActions::new)
     }
 
@@ -180,6 +180,6 @@ impl StoredRun {
 }
 
 /// Returns the checksum of an encoded run: its last six characters.
-pub fn run_checksum(code: &str) -> &str {
+pub(crate) fn run_checksum(code: &str) -> &str {
     code.get(code.len().saturating_sub(6)..).unwrap_or(code)
 }

@@ -10,7 +10,7 @@ use quorum_words::{key, tr};
 use yew::prelude::*;
 
 #[derive(Clone, PartialEq, Debug)]
-pub enum Message {
+pub(crate) enum Message {
     Switch(BranchId),
     Rename(BranchId, String),
     /// Shows the confirmation prompt for deleting a branch. `None` dismisses the prompt.
@@ -21,7 +21,7 @@ pub enum Message {
 }
 
 #[derive(Default)]
-pub struct State {
+pub(crate) struct State {
     /// The branch that was current at the last refresh. The other fields are cleared when it changes.
     current: Option<BranchId>,
     /// The branch that the user is being asked to confirm deleting.
@@ -93,7 +93,7 @@ fn set_or_clear_error(result: Result<(), BranchError>, player: &mut Player) {
     player.error = result.err().map(|e| (ViewId::Branches, e.localize()));
 }
 
-pub fn view(state: &State, player: &Player) -> Html {
+pub(crate) fn view(state: &State, player: &Player) -> Html {
     // Empty if the run has only one branch. The width is a dummy, since the list doesn't use pixel positions.
     let branches = timeline::branches(&player.session, player.scene().full_window(), 1);
     let (name, close) = (

@@ -10,7 +10,7 @@ use quorum_workbench::cluster_export::{ClusterExport, ExportTarget, File, export
 use yew::prelude::*;
 
 #[derive(Clone, PartialEq, Eq, Debug)]
-pub enum Message {
+pub(crate) enum Message {
     SetTarget(ExportTarget),
     /// Shows the exported file with the given name.
     SelectFile(String),
@@ -25,7 +25,7 @@ pub enum Message {
 type CacheKey = (u64, BranchId, u64, usize, ExportTarget, Language);
 
 #[derive(Default)]
-pub struct State {
+pub(crate) struct State {
     target: ExportTarget,
     /// The name of the selected file. If no file has this name, the first file is shown.
     selected_file_name: String,

@@ -10,7 +10,7 @@ use quorum_words::{Key, key, tr};
 use yew::prelude::*;
 
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-pub enum Message {
+pub(crate) enum Message {
     /// Does the next slice of writing and checking the script.
     ContinueWriting,
     /// Reports whether the block was copied to the clipboard.
@@ -28,7 +28,7 @@ enum BlockState {
 }
 
 #[derive(Default)]
-pub struct State {
+pub(crate) struct State {
     /// The content of the tab, while it is open.
     block: Option<BlockState>,
     copied: Option<bool>,
@@ -80,13 +80,13 @@ impl Tool for State {
 }
 
 impl State {
-    pub fn is_prepared(&self) -> bool {
+    pub(crate) fn is_prepared(&self) -> bool {
         self.block.is_some()
     }
 
     /// Offers the script of `scenario`, in which the user hasn't acted, or else starts to write one for the run.
     /// If it `ends_at_playhead`, the script leaves out the rest of the branch.
-    pub fn prepare(
+    pub(crate) fn prepare(
         &mut self,
         player: &Player,
         scenario: Option<ScenarioSource>,
@@ -108,7 +108,7 @@ impl State {
 }
 
 /// Renders the tab. `show_link` switches to the run's link.
-pub fn view(state: &State, show_link: Callback<MouseEvent>) -> Html {
+pub(crate) fn view(state: &State, show_link: Callback<MouseEvent>) -> Html {
     match &state.block {
         Some(BlockState::Script(script, form)) => {
             let onclick = dispatcher().reform(|_| Message::Copied(copy_field("#code-block")));

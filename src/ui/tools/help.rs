@@ -9,7 +9,7 @@ use std::sync::atomic::{AtomicBool, Ordering::Relaxed};
 use yew::prelude::*;
 
 /// A row of the shortcut list: related keyboard keys, and the message catalogue key of their description.
-pub type Shortcut = (Vec<&'static str>, Key);
+pub(crate) type Shortcut = (Vec<&'static str>, Key);
 
 const SEARCH_KEYS: [&str; 2] = ["ctrl K", "⌘ K"];
 const SHORTCUTS_KEY: &str = "quorum.shortcuts";
@@ -17,7 +17,7 @@ const SHORTCUTS_KEY: &str = "quorum.shortcuts";
 static HAS_SHORTCUTS: AtomicBool = AtomicBool::new(true);
 
 /// Returns whether letters, digits, punctuation and Space act as shortcuts. WCAG 2.1.4 requires a way to turn them off.
-pub fn has_single_key_shortcuts() -> bool {
+pub(crate) fn has_single_key_shortcuts() -> bool {
     load_local(SHORTCUTS_KEY).map_or(HAS_SHORTCUTS.load(Relaxed), |value| value != "off")
 }
 
@@ -28,7 +28,7 @@ fn on_shortcuts_change(event: Event) {
 }
 
 /// Renders the button that opens the help dialog. Every route that has shortcuts needs it.
-pub fn view_button() -> Html {
+pub(crate) fn view_button() -> Html {
     let toggle = Navigation::ToggleView(ViewId::Help);
     // A lesson's prerendered preview has no ids, so the style sheet needs a class.
     html! { <span class="help-button">{icon_button("help", tr!("top.keys"), html! { "?" }, toggle)}</span> }
@@ -36,7 +36,7 @@ pub fn view_button() -> Html {
 
 /// Renders the help dialog. `can_act` adds a hint about changing the cluster with the mouse, and `has_kubernetes` adds
 /// the Kubernetes symbols to the legend.
-pub fn view_dialog(keys: &[Shortcut], can_act: bool, has_kubernetes: bool) -> Html {
+pub(crate) fn view_dialog(keys: &[Shortcut], can_act: bool, has_kubernetes: bool) -> Html {
     let (title, close) = (tr!("top.keys"), Navigation::CloseView(ViewId::Help));
     let rows = keys.iter().map(|(keys, label)| {
         let keys = keys.iter().map(|key| html! { <kbd>{*key}</kbd> });

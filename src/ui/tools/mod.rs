@@ -18,41 +18,41 @@
 //! - its UI strings for each language, in `crates/foundation/words/src`
 //! - a style sheet in `styles`, if it needs one, and the sheet's line in `index.css`
 
-pub mod branches;
-pub mod cards;
-pub mod client;
-pub mod cluster_export;
-pub mod code_block;
-pub mod console;
-pub mod embed;
-pub mod experiments;
-pub mod figures;
-pub mod help;
-pub mod image_export;
-pub mod incident;
-pub mod inspector;
-pub mod knowledge;
-pub mod lesson;
-pub mod log;
-pub mod log_editor;
-pub mod notes;
-pub mod planner;
-pub mod playground;
-pub mod recent_runs;
+pub(crate) mod branches;
+pub(crate) mod cards;
+pub(crate) mod client;
+pub(crate) mod cluster_export;
+pub(crate) mod code_block;
+pub(crate) mod console;
+pub(crate) mod embed;
+pub(crate) mod experiments;
+pub(crate) mod figures;
+pub(crate) mod help;
+pub(crate) mod image_export;
+pub(crate) mod incident;
+pub(crate) mod inspector;
+pub(crate) mod knowledge;
+pub(crate) mod lesson;
+pub(crate) mod log;
+pub(crate) mod log_editor;
+pub(crate) mod notes;
+pub(crate) mod planner;
+pub(crate) mod playground;
+pub(crate) mod recent_runs;
 mod register_macro;
-pub mod scenario_bar;
-pub mod scenarios;
-pub mod search;
-pub mod sequence;
-pub mod settings;
-pub mod share;
-pub mod stage;
-pub mod status_line;
-pub mod submissions;
-pub mod timeline;
-pub mod vitals;
-pub mod what_if;
-pub mod work_file;
+pub(crate) mod scenario_bar;
+pub(crate) mod scenarios;
+pub(crate) mod search;
+pub(crate) mod sequence;
+pub(crate) mod settings;
+pub(crate) mod share;
+pub(crate) mod stage;
+pub(crate) mod status_line;
+pub(crate) mod submissions;
+pub(crate) mod timeline;
+pub(crate) mod vitals;
+pub(crate) mod what_if;
+pub(crate) mod work_file;
 
 use super::layout;
 use super::player::{
@@ -152,14 +152,14 @@ register_tools! {
 
 impl ViewId {
     /// The views that an embedded cluster can show next to the stage (cluster diagram), with their names in the URL.
-    pub const EMBEDDABLE: [(&'static str, ViewId); 4] = [
+    pub(crate) const EMBEDDABLE: [(&'static str, ViewId); 4] = [
         ("log", ViewId::Log),
         ("write", ViewId::Write),
         ("console", ViewId::Console),
         ("timeline", ViewId::Branches),
     ];
 
-    pub const SHARE_TABS: [ViewId; 5] = [
+    pub(crate) const SHARE_TABS: [ViewId; 5] = [
         ViewId::Share,
         ViewId::Image,
         ViewId::CodeBlock,
@@ -168,7 +168,7 @@ impl ViewId {
     ];
 
     /// Returns the view that scripts and URLs call `view`.
-    pub fn of(view: BlockView) -> ViewId {
+    pub(crate) fn of(view: BlockView) -> ViewId {
         match view {
             BlockView::Logs => ViewId::Logs,
             BlockView::States => ViewId::States,
@@ -178,22 +178,22 @@ impl ViewId {
         }
     }
 
-    pub fn block_view(self) -> Option<BlockView> {
+    pub(crate) fn block_view(self) -> Option<BlockView> {
         BlockView::ALL
             .into_iter()
             .find(|it| ViewId::of(*it) == self)
     }
 
-    pub fn is_share_tab(self) -> bool {
+    pub(crate) fn is_share_tab(self) -> bool {
         ViewId::SHARE_TABS.contains(&self)
     }
 
-    pub fn info(self) -> &'static ViewInfo {
+    pub(crate) fn info(self) -> &'static ViewInfo {
         &VIEW_INFOS[usize::from(self.0)]
     }
 
     /// Returns the views of a page area, in tab order.
-    pub fn in_area(area: PageArea) -> impl Iterator<Item = ViewId> {
+    pub(crate) fn in_area(area: PageArea) -> impl Iterator<Item = ViewId> {
         let all = ViewId::ALL.iter().copied();
         all.filter(move |view| view.info().area == area)
     }
@@ -205,7 +205,7 @@ thread_local! {
 }
 
 /// Sets the global callback that receives all UI messages.
-pub fn set_dispatcher(callback: Callback<Message>) {
+pub(crate) fn set_dispatcher(callback: Callback<Message>) {
     DISPATCHER.set(callback);
 }
 

@@ -15,7 +15,7 @@ use yew::prelude::*;
 const MAX_TEXT_WIDTH: usize = 16;
 
 #[derive(Clone, PartialEq, Eq, Debug)]
-pub enum Message {
+pub(crate) enum Message {
     /// Opens the run at this index of the list.
     Reopen(usize),
     ReopenReplaced,
@@ -23,7 +23,7 @@ pub enum Message {
 }
 
 #[derive(Default)]
-pub struct State {
+pub(crate) struct State {
     rows: Vec<RecentRow>,
     /// The run that the notice offers to reopen, and the sentence about it.
     pub reopen_offer: Option<(StoredRun, Key)>,
@@ -33,7 +33,7 @@ pub struct State {
 }
 
 /// The change that has kept the current run within the limits of a recording.
-pub enum LimitNotice {
+pub(crate) enum LimitNotice {
     /// The branch with this name was deleted.
     DroppedBranch(String),
     /// The latest actions were undone.
@@ -93,7 +93,7 @@ impl Tool for State {
 
 impl State {
     /// Lists `runs`. `current` is the run on screen.
-    pub fn set_runs(&mut self, runs: Vec<StoredRun>, current: Option<&RunActions>) {
+    pub(crate) fn set_runs(&mut self, runs: Vec<StoredRun>, current: Option<&RunActions>) {
         let row = |run: StoredRun| RecentRow {
             label: describe(&run),
             is_current: run
@@ -155,7 +155,7 @@ fn describe(run: &StoredRun) -> String {
     parts.into_iter().flatten().collect::<Vec<_>>().join(" · ")
 }
 
-pub fn view_list(state: &State) -> Html {
+pub(crate) fn view_list(state: &State) -> Html {
     let rows = state.rows.iter().enumerate().map(|(index, row)| {
         html! {
             <li>
@@ -175,7 +175,7 @@ pub fn view_list(state: &State) -> Html {
 }
 
 /// Renders the notice. Its element is always there, so that screen readers announce new content.
-pub fn view_notice(state: &State) -> Html {
+pub(crate) fn view_notice(state: &State) -> Html {
     html! {
         <div class="run-notice" aria-live="polite">
             if state.reopen_offer.is_some() || state.warning.is_some() || state.limit.is_some() {

@@ -13,9 +13,9 @@ macro_rules! register_tools {
 
         #[expect(non_upper_case_globals, reason = "they are used like the variants of an enum")]
         impl ViewId {
-            $(pub const $tool: ViewId = ViewId(ViewIndex::$tool as u8);)*
-            $($(#[$doc])* pub const $view: ViewId = ViewId(ViewIndex::$view as u8);)*
-            pub const ALL: &[ViewId] = &[$(ViewId::$tool,)* $(ViewId::$view,)*];
+            $(pub(crate) const $tool: ViewId = ViewId(ViewIndex::$tool as u8);)*
+            $($(#[$doc])* pub(crate) const $view: ViewId = ViewId(ViewIndex::$view as u8);)*
+            pub(crate) const ALL: &[ViewId] = &[$(ViewId::$tool,)* $(ViewId::$view,)*];
         }
 
         const VIEW_INFOS: &[ViewInfo] = &[
@@ -39,7 +39,7 @@ macro_rules! register_tools {
 
         /// The top-level UI message: for navigation, the player, the page layout or one of the tools.
         #[derive(Clone, PartialEq, Debug)]
-        pub enum Message {
+        pub(crate) enum Message {
             Navigate(Navigation),
             Player(PlayerMessage),
             Layout(layout::Message),
@@ -58,14 +58,14 @@ macro_rules! register_tools {
         }
 
         #[derive(Default)]
-        pub struct Tools {
+        pub(crate) struct Tools {
             $(pub $tool_mod: CachedTool<$tool_mod::State>,)*
             $(pub $module: CachedTool<$module::State>,)*
         }
 
         impl Message {
             /// Returns the chunk (lazily loaded Wasm) that contains the code to handle this message.
-            pub fn chunk(&self) -> Chunk {
+            pub(crate) fn chunk(&self) -> Chunk {
                 match self {
                     $(Message::$tool(_) => $tool_mod::State::CHUNK,)*
                     $(Message::$variant(_) => $module::State::CHUNK,)*
@@ -78,7 +78,7 @@ macro_rules! register_tools {
         /// code.
         impl Tools {
             /// Passes a message to its tool's `update`. Returns the message if it isn't for a tool in chunk `C`.
-            pub fn update<const C: u8>(&mut self, message: Message, player: &mut Player) -> Option<Message> {
+            pub(crate) fn update<const C: u8>(&mut self, message: Message, player: &mut Player) -> Option<Message> {
                 match message {
                     $(Message::$tool(message) if is_in_chunk!($tool_mod, C) => self.$tool_mod.update(message, player),)*
                     $(Message::$variant(message) if is_in_chunk!($module, C) => self.$module.update(message, player),)*
@@ -87,14 +87,14 @@ macro_rules! register_tools {
                 None
             }
 
-            pub fn apply_lifecycle<const C: u8>(&mut self, event: Lifecycle) {
+            pub(crate) fn apply_lifecycle<const C: u8>(&mut self, event: Lifecycle) {
                 $(if is_in_chunk!($tool_mod, C) { self.$tool_mod.apply(event) })*
                 $(if is_in_chunk!($module, C) { self.$module.apply(event) })*
             }
 
             /// Returns the message that continues a tool's background work, and the delay before sending it in
             /// milliseconds.
-            pub fn background_work<const C: u8>(&self) -> Option<(Message, u32)> {
+            pub(crate) fn background_work<const C: u8>(&self) -> Option<(Message, u32)> {
                 $(if is_in_chunk!($tool_mod, C) && let Some((message, ms)) = self.$tool_mod.next_background_message() {
                     return Some((message.into(), ms));
                 })*
@@ -107,7 +107,7 @@ macro_rules! register_tools {
 
         impl Tools {
             /// Renders a sidebar tool, or nothing if `view` isn't in the sidebar.
-            pub fn view_sidebar(&self, view: ViewId, player: &Player) -> Html {
+            pub(crate) fn view_sidebar(&self, view: ViewId, player: &Player) -> Html {
                 match view {
                     $(ViewId::$tool => self.$tool_mod.view(player),)*
                     _ => Html::default(),
@@ -115,7 +115,7 @@ macro_rules! register_tools {
             }
 
             /// Returns whether `view` is a sidebar tool that has anything to show.
-            pub fn has_content(&self, view: ViewId) -> bool {
+            pub(crate) fn has_content(&self, view: ViewId) -> bool {
                 match view {
                     $(ViewId::$tool => self.$tool_mod.has_content(),)*
                     _ => false,

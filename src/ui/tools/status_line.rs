@@ -8,7 +8,7 @@ use yew::prelude::*;
 
 /// Renders the status line. `announcement` is the screen reader's text, which changes less often so that speech can
 /// keep up.
-pub fn view(player: &Player, announcement: &AttrValue) -> Html {
+pub(crate) fn view(player: &Player, announcement: &AttrValue) -> Html {
     let notice = player
         .has_no_next_status_line()
         .then(|| Outlook::Unknown.text());
@@ -27,7 +27,7 @@ pub fn view(player: &Player, announcement: &AttrValue) -> Html {
 }
 
 /// Renders a warning that names the Raft rules that the run has turned off, if any.
-pub fn view_modified_rules(player: &Player) -> Html {
+pub(crate) fn view_modified_rules(player: &Player) -> Html {
     let modified = &player.side_panel_frame().health.disabled_rules;
     html! {
         if !modified.is_empty() {

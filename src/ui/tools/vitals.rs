@@ -9,7 +9,7 @@ use quorum_view::{ClusterHealth, Names, WriteAvailability};
 use quorum_words::{key, tr};
 use yew::prelude::*;
 
-pub fn view(player: &Player) -> Html {
+pub(crate) fn view(player: &Player) -> Html {
     memo(VitalsProps {
         vitals: player.side_panel_frame().health.clone(),
         names: player.side_panel_frame().names.clone(),

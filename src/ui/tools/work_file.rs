@@ -10,14 +10,14 @@ use web_sys::File;
 const FILE_NAME: &str = "quorum-progress.txt";
 
 #[derive(Clone, PartialEq, Eq, Debug)]
-pub enum Message {
+pub(crate) enum Message {
     Export,
     /// Delivers the text of the chosen file, or `None` if it is too large or isn't text.
     Import(Option<String>),
 }
 
 #[derive(Default)]
-pub struct State;
+pub(crate) struct State;
 
 impl Tool for State {
     type Message = Message;
@@ -42,7 +42,7 @@ impl Tool for State {
     }
 }
 
-pub fn read(file: &File) {
+pub(crate) fn read(file: &File) {
     let on_load = dispatcher().reform(|text: Result<String, String>| Message::Import(text.ok()));
     read_text_file(file, MAX_TEXT, "", on_load);
 }

@@ -6,7 +6,7 @@ use quorum_check::spec::{Input, Output, Target};
 
 /// Returns whether operations on a single register are linearizable. Tries every order, with every subset of the
 /// indeterminate operations, against an independent register model.
-pub fn is_linearizable(operations: &[Operation]) -> bool {
+pub(crate) fn is_linearizable(operations: &[Operation]) -> bool {
     let all: Vec<usize> = (0..operations.len()).collect();
     try_all_orders(operations, &all, None)
 }

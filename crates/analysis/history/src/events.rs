@@ -84,7 +84,7 @@ pub(super) struct HistoryBuilder {
 
 impl HistoryBuilder {
     /// Records an invocation. Fails if the process already has a pending operation.
-    pub fn record_invoke(
+    pub(crate) fn record_invoke(
         &mut self,
         line: usize,
         process: String,
@@ -126,7 +126,7 @@ impl HistoryBuilder {
     }
 
     /// Removes and returns the pending operation of `process`. Fails if there is none.
-    pub fn take_pending(
+    pub(crate) fn take_pending(
         &mut self,
         line: usize,
         process: &str,
@@ -138,7 +138,13 @@ impl HistoryBuilder {
 
     /// Records the successful completion (`ok`) of an operation. `operation` is the ID that `take_pending` returned,
     /// and `description` is the result as it appears in reports.
-    pub fn record_ok(&mut self, line: usize, operation: usize, reply: Reply, description: String) {
+    pub(crate) fn record_ok(
+        &mut self,
+        line: usize,
+        operation: usize,
+        reply: Reply,
+        description: String,
+    ) {
         let returned = Some(self.next_timestamp());
         if let Some(operation) = &mut self.operations[operation] {
             (operation.reply, operation.returned) = (reply, returned);
@@ -147,7 +153,7 @@ impl HistoryBuilder {
     }
 
     /// Completes the pending operation of `process` as failed (`fail`): the operation did not take effect.
-    pub fn record_fail(&mut self, line: usize, process: &str) -> Result<(), ParseError> {
+    pub(crate) fn record_fail(&mut self, line: usize, process: &str) -> Result<(), ParseError> {
         let operation = self.take_pending(line, process)?.id;
         self.failed_operations
             .extend(self.operations[operation].take());
@@ -156,7 +162,11 @@ impl HistoryBuilder {
 
     /// Completes the pending operation of `process` as indeterminate (`info`): the operation may or may not have taken
     /// effect.
-    pub fn record_indeterminate(&mut self, line: usize, process: &str) -> Result<(), ParseError> {
+    pub(crate) fn record_indeterminate(
+        &mut self,
+        line: usize,
+        process: &str,
+    ) -> Result<(), ParseError> {
         let operation = self.take_pending(line, process)?.id;
         self.sources[operation].completion = Some(EventLabel {
             line,
@@ -167,7 +177,7 @@ impl HistoryBuilder {
 
     /// Returns the finished history. Operations that are still pending are treated as indeterminate: they may or may
     /// not have taken effect.
-    pub fn finish(self) -> History {
+    pub(crate) fn finish(self) -> History {
         let expand_indeterminate = |operation: Operation| match operation.returned {
             Some(_) => vec![operation],
             None => Operation::indeterminate_alternatives(

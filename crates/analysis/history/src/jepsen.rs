@@ -34,7 +34,7 @@ pub(super) struct JepsenHistoryBuilder {
 }
 
 impl JepsenHistoryBuilder {
-    pub fn handle_event(&mut self, event: &RawEvent<'_>) -> Result<(), ParseError> {
+    pub(crate) fn handle_event(&mut self, event: &RawEvent<'_>) -> Result<(), ParseError> {
         let (line, process) = (event.line, &event.process);
         let versioned_key = self.pending_versioned_keys.remove(process);
         match event.kind {
@@ -76,7 +76,7 @@ impl JepsenHistoryBuilder {
         }
     }
 
-    pub fn finish(self) -> History {
+    pub(crate) fn finish(self) -> History {
         let mut history = self.inner.finish();
         history.versioned_keys = self.versioned_keys;
         history

@@ -8,7 +8,7 @@ use std::collections::{BTreeMap, BTreeSet};
 
 /// A sequence of log records written by one member.
 #[derive(Clone, PartialEq, Debug)]
-pub struct LogSegment {
+pub(crate) struct LogSegment {
     /// The member's ID, or 0 if no record names it.
     pub member_id: u64,
     /// The name of the pod, host or container; see [`LogStream::source_name`].
@@ -20,7 +20,7 @@ pub struct LogSegment {
 
 impl LogSegment {
     /// Returns the member name from the configuration that a process logs at startup, if any.
-    pub fn configured_name<'a>(&self, metadata: &'a TextsAndConfig) -> Option<&'a str> {
+    pub(crate) fn configured_name<'a>(&self, metadata: &'a TextsAndConfig) -> Option<&'a str> {
         self.records.iter().find_map(|record| match record.event {
             LogEvent::Configured { name, .. } => Some(metadata.texts.get(name)),
             _ => None,
@@ -30,7 +30,7 @@ impl LogSegment {
 
 /// Splits the records from one log source into segments that were each written by a single member. One source can
 /// contain several members' records, for example if log files were concatenated.
-pub fn split_by_member(stream: &LogStream, metadata: &TextsAndConfig) -> Vec<LogSegment> {
+pub(crate) fn split_by_member(stream: &LogStream, metadata: &TextsAndConfig) -> Vec<LogSegment> {
     let (mut records, is_etcd) = (stream.records.clone(), stream.is_etcd);
     records.retain(|record| record.event != LogEvent::OtherProgram);
     // The start index and member ID of each segment.

@@ -43,7 +43,7 @@ fn starts_at_first_boot(processes: &[ProcessLog<'_>]) -> bool {
 }
 
 /// Shifts the timestamps in `logs` to the clock of a reference member, and records each member's skew.
-pub fn align_clocks(logs: &mut [MemberLog]) {
+pub(crate) fn align_clocks(logs: &mut [MemberLog]) {
     let bounds = skew_bounds(logs);
     let Some(reference) = reference_member_index(&bounds) else {
         return;

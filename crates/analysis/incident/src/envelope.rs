@@ -11,7 +11,7 @@ use std::borrow::Cow;
 
 /// An etcd log line, with the metadata extracted from the log collector's envelope around it.
 #[derive(Clone, PartialEq, Eq, Debug, Default)]
-pub struct UnwrappedLine<'a> {
+pub(crate) struct UnwrappedLine<'a> {
     /// The line as etcd wrote it.
     pub payload: Cow<'a, str>,
     /// The name of the pod, host or container that wrote the log line.
@@ -34,16 +34,16 @@ impl<'a> UnwrappedLine<'a> {
 }
 
 /// The maximum number of bytes kept of a line that spans several chunks.
-pub const MAX_LINE_BYTES: usize = 1 << 20;
+pub(crate) const MAX_LINE_BYTES: usize = 1 << 20;
 /// The maximum length of the prefix before an etcd log line.
 const MAX_PREFIX_BYTES: usize = 300;
 /// The maximum number of nested log collector wrappers (Docker, journald, …) that are stripped from a line.
 const MAX_LAYERS: usize = 4;
 /// The JSON fields in which Docker, Grafana, journald and others store the original line.
-pub const PAYLOAD_FIELDS: [&str; 5] = ["log", "line", "MESSAGE", "message", "textPayload"];
+pub(crate) const PAYLOAD_FIELDS: [&str; 5] = ["log", "line", "MESSAGE", "message", "textPayload"];
 /// The JSON fields that identify an object as etcd's own log line, rather than a log collector's wrapper.
 const ETCD_FIELDS: [&str; 4] = ["caller", "level", "severity", "logger"];
-pub const TIME_FIELDS: [&str; 5] = [
+pub(crate) const TIME_FIELDS: [&str; 5] = [
     "time",
     "timestamp",
     "@timestamp",
@@ -51,10 +51,10 @@ pub const TIME_FIELDS: [&str; 5] = [
     "tsNs",
 ];
 /// The JSON fields that hold a pod or host name, best first. Log servers may nest them, as in `kubernetes.pod.name`.
-pub const SOURCE_NAME_FIELDS: &str = "pod_name pod.name pod _HOSTNAME hostname host.name host container_name container.name instance";
+pub(crate) const SOURCE_NAME_FIELDS: &str = "pod_name pod.name pod _HOSTNAME hostname host.name host container_name container.name instance";
 
 /// Extracts etcd's own log line from `line`, stripping everything that log collectors and terminals added.
-pub fn unwrap_line(line: &str) -> UnwrappedLine<'_> {
+pub(crate) fn unwrap_line(line: &str) -> UnwrappedLine<'_> {
     // A log server may also add its own fields to etcd's JSON object.
     let is_etcd = |line: &str| line.starts_with("{\"level\"") && !line.contains("\"kubernetes\":");
     let mut found = UnwrappedLine::new(line);
@@ -89,7 +89,7 @@ fn strip_markdown(line: &str) -> Cow<'_, str> {
 }
 
 /// Strips what a terminal or web page added to a line: ANSI colours, box-drawing borders and HTML entities.
-pub fn strip_ansi_and_html(mut line: &str) -> Cow<'_, str> {
+pub(crate) fn strip_ansi_and_html(mut line: &str) -> Cow<'_, str> {
     if line.starts_with('│') {
         line = line.trim_end().trim_matches('│').trim();
     }
@@ -150,7 +150,7 @@ fn split_quoted_json(text: &str) -> Option<(&str, String)> {
 }
 
 /// Returns whether `piece` starts a new log line, as opposed to continuing a wrapped one.
-pub fn starts_new_line(piece: &str) -> bool {
+pub(crate) fn starts_new_line(piece: &str) -> bool {
     let text = piece.trim_start();
     let is_after_label = || {
         let start = json_start(text.get(..MAX_PREFIX_BYTES).unwrap_or(text).as_bytes());
@@ -160,11 +160,11 @@ pub fn starts_new_line(piece: &str) -> bool {
 }
 
 /// Returns whether the syslog tag `name` is that of a standalone etcd, such as `microk8s.daemon-etcd`.
-pub fn is_etcd_tag(name: &str) -> bool {
+pub(crate) fn is_etcd_tag(name: &str) -> bool {
     name.rsplit(['.', '-']).next() == Some("etcd")
 }
 
-pub fn is_reboot_marker(line: &str) -> bool {
+pub(crate) fn is_reboot_marker(line: &str) -> bool {
     let rest = line.strip_prefix("-- ");
     let text = rest.and_then(|rest| rest.strip_suffix(" --"));
     text.is_some_and(|text| text == "Reboot" || text.starts_with("Boot "))

@@ -9,13 +9,13 @@ use quorum_base::SharedSort;
 use std::collections::HashMap;
 
 /// The longest interval at which etcd repeats a log line while a condition lasts.
-pub const LOG_REPEAT_US: i64 = 7 * SECOND;
+pub(crate) const LOG_REPEAT_US: i64 = 7 * SECOND;
 /// The period at the end of a log in which broken connections are ignored. Operators often stop etcd to collect logs.
-pub const LOG_END_GRACE_US: i64 = 3 * SECOND;
+pub(crate) const LOG_END_GRACE_US: i64 = 3 * SECOND;
 
 /// A continuous period in which one or more members logged the same symptom.
 #[derive(Clone, Debug)]
-pub struct Episode<'a> {
+pub(crate) struct Episode<'a> {
     pub symptom: Symptom,
     /// The indices of the members that logged the symptom. There are several only after `merge_episodes`.
     pub observers: Vec<usize>,
@@ -82,7 +82,7 @@ fn event_symptom(event: LogEvent, own_id: u64, has_leader: Option<bool>) -> Opti
 }
 
 /// Returns the sender's ID if `event` shows that a message arrived from a peer, which proves that the peer was running.
-pub fn heard_from_id(event: LogEvent) -> Option<u64> {
+pub(crate) fn heard_from_id(event: LogEvent) -> Option<u64> {
     match event {
         LogEvent::PeerConnected { peer }
         | LogEvent::HigherTermSeen { peer, .. }
@@ -115,7 +115,7 @@ fn max_gap_us(symptom: Symptom, election: i64) -> i64 {
 }
 
 /// Returns the start time of the operation in `record`. etcd logs a slow operation only when it ends.
-pub fn operation_start(record: &Record) -> Timestamp {
+pub(crate) fn operation_start(record: &Record) -> Timestamp {
     match record.event {
         LogEvent::Slow(_, us) => record.at - us,
         _ => record.at,
@@ -123,7 +123,7 @@ pub fn operation_start(record: &Record) -> Timestamp {
 }
 
 /// Returns the connection error in `record`, or `PeerError::Other` if it has none.
-pub fn peer_error(record: &Record) -> PeerError {
+pub(crate) fn peer_error(record: &Record) -> PeerError {
     match record.event {
         LogEvent::PeerConnectionFailed { error, .. } | LogEvent::PeerProbeFailed { error, .. } => {
             error
@@ -133,18 +133,18 @@ pub fn peer_error(record: &Record) -> PeerError {
 }
 
 impl<'a> Episode<'a> {
-    pub fn has_event(&self, event: LogEvent) -> bool {
+    pub(crate) fn has_event(&self, event: LogEvent) -> bool {
         self.lines.iter().any(|line| line.event == event)
     }
 
     /// Returns the times of the episode's log lines that report the start of an election.
-    pub fn campaign_times(&self) -> impl Iterator<Item = Timestamp> {
+    pub(crate) fn campaign_times(&self) -> impl Iterator<Item = Timestamp> {
         let is_campaign = |line: &&&Record| matches!(line.event, LogEvent::ElectionStarted { .. });
         self.lines.iter().filter(is_campaign).map(|line| line.at)
     }
 
     /// Returns the first specific connection error of the episode. Later errors may come from reconnection attempts.
-    pub fn first_error(&self) -> PeerError {
+    pub(crate) fn first_error(&self) -> PeerError {
         let is_early = |line: &&Record| line.at - self.from <= SECOND;
         let early = self.lines.iter().copied().take_while(is_early);
         let error = early
@@ -155,7 +155,7 @@ impl<'a> Episode<'a> {
 
     /// Returns `(latest, earliest)`, the bounds on when the symptom ended. `latest` is `None` if the symptom is still
     /// ongoing. `earliest` is `None` unless the end time is uncertain.
-    pub fn end_bounds(&self) -> (Option<Timestamp>, Option<Timestamp>) {
+    pub(crate) fn end_bounds(&self) -> (Option<Timestamp>, Option<Timestamp>) {
         let last = self.last_seen;
         // etcd logs a new connection, but not the recovery of an existing one.
         let would_log = self.has_info_lines && self.first_error() <= PeerError::Refused;
@@ -173,7 +173,7 @@ impl<'a> Episode<'a> {
     }
 
     /// Returns the time up to which the symptom certainly lasted.
-    pub fn earliest_end(&self) -> Timestamp {
+    pub(crate) fn earliest_end(&self) -> Timestamp {
         let (until, earliest) = self.end_bounds();
         earliest.or(until).unwrap_or(self.observed_until)
     }
@@ -207,7 +207,7 @@ impl<'a> Episode<'a> {
 }
 
 /// Returns the periods in which member `by` logged each symptom. `election` is the logged election timeout, or 0.
-pub fn find_episodes<'a>(
+pub(crate) fn find_episodes<'a>(
     logs: &[MemberLog],
     observer: usize,
     processes: &[ProcessLog<'a>],
@@ -310,7 +310,7 @@ pub fn find_episodes<'a>(
 
 /// Merges overlapping episodes (periods with a symptom) that different members logged about one member, as when two
 /// peers can't reach a third. `episodes` must all have the same symptom and be sorted by start time.
-pub fn merge_episodes<'a>(episodes: &[Episode<'a>]) -> Vec<Episode<'a>> {
+pub(crate) fn merge_episodes<'a>(episodes: &[Episode<'a>]) -> Vec<Episode<'a>> {
     let mut joined: Vec<Episode<'a>> = Vec::new();
     for next in episodes {
         let is_ongoing = |known: &&mut Episode<'_>| match (known.recovery_line, known.symptom) {

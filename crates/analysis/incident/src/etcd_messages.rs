@@ -111,7 +111,10 @@ const MESSAGE_RULES: &[MessageRule] = &[
 ];
 
 /// Returns the ID of the member that wrote `message` (0 if it doesn't say) and the event that it reports.
-pub fn parse_message(message: &LogMessage<'_>, metadata: &mut TextsAndConfig) -> (u64, LogEvent) {
+pub(crate) fn parse_message(
+    message: &LogMessage<'_>,
+    metadata: &mut TextsAndConfig,
+) -> (u64, LogEvent) {
     if (message.origin == Origin::Host || message.level == Level::Unknown)
         && let Some(event) = host_messages::parse_message(&message.text, &mut metadata.texts)
     {

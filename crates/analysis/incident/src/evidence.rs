@@ -16,7 +16,7 @@ use std::{ops::Range, slice::Iter};
 
 /// The parsed and indexed logs of all members, from which `diagnose` derives findings.
 #[derive(Debug)]
-pub struct IndexedLogs<'a> {
+pub(crate) struct IndexedLogs<'a> {
     /// The log of each member, with timestamps corrected for clock skew.
     pub logs: &'a [MemberLog],
     /// The processes of each member, in chronological order.
@@ -41,7 +41,7 @@ pub struct IndexedLogs<'a> {
 }
 
 impl<'a> IndexedLogs<'a> {
-    pub fn new(
+    pub(crate) fn new(
         logs: &'a [MemberLog],
         streams: &'a [LogStream],
         reader: &'a Reader,
@@ -84,28 +84,33 @@ impl<'a> IndexedLogs<'a> {
         this
     }
 
-    pub fn member_indices(&self) -> Range<usize> {
+    pub(crate) fn member_indices(&self) -> Range<usize> {
         0..self.logs.len()
     }
 
-    pub fn has_log(&self, member: usize) -> bool {
+    pub(crate) fn has_log(&self, member: usize) -> bool {
         self.logs[member].member.has_log
     }
 
     /// Returns whether the log of `member` begins no later than `from`, and ends no earlier than `to`.
-    pub fn log_covers(&self, member: usize, from: Timestamp, to: Timestamp) -> bool {
+    pub(crate) fn log_covers(&self, member: usize, from: Timestamp, to: Timestamp) -> bool {
         let records = &self.logs[member].records;
         let ends = records.first().zip(records.last());
         ends.is_some_and(|(first, last)| first.at <= from && to <= last.at)
     }
 
     /// Returns the records that `member` logged in `from..=to`.
-    pub fn lines_between(&self, member: usize, from: Timestamp, to: Timestamp) -> Iter<'a, Record> {
+    pub(crate) fn lines_between(
+        &self,
+        member: usize,
+        from: Timestamp,
+        to: Timestamp,
+    ) -> Iter<'a, Record> {
         self.logs[member].lines_between(from, to).iter()
     }
 
     /// Returns the message of a log line. It is reread from the log file, unless the parsed event already holds it.
-    pub fn message_text(&self, line: &Record) -> String {
+    pub(crate) fn message_text(&self, line: &Record) -> String {
         use LogEvent::{FatalError, ProcessExited, Rebooted, ShutdownSignal};
         if let FatalError(id) | ProcessExited(id) | Rebooted(id) | ShutdownSignal(id) = line.event {
             return self.metadata.texts.get(id).to_owned();
@@ -115,13 +120,13 @@ impl<'a> IndexedLogs<'a> {
     }
 
     /// Returns a line as it is in the log file.
-    pub fn raw_text(&self, line: &Record) -> String {
+    pub(crate) fn raw_text(&self, line: &Record) -> String {
         let archive = &self.files[usize::from(line.file)].archive;
         archive.read_lines(line.line_number, 1).concat()
     }
 
     /// Returns a fatal line that `program` logged within two seconds of `line`, on the same machine.
-    pub fn fatal_line_near(&self, line: &Record, program: &str) -> Option<&'a Record> {
+    pub(crate) fn fatal_line_near(&self, line: &Record, program: &str) -> Option<&'a Record> {
         let archive = &self.files[usize::from(line.file)].archive;
         let mut streams = self.streams.iter().filter(|it| it.file == line.file);
         streams.find_map(|LogStream { records, .. }| {
@@ -143,42 +148,48 @@ impl<'a> IndexedLogs<'a> {
     }
 
     /// Returns the periods during which a member logged `symptom`. Reports from different members aren't merged.
-    pub fn episodes_of(&self, symptom: Symptom) -> impl Iterator<Item = &Episode<'a>> + Clone {
+    pub(crate) fn episodes_of(
+        &self,
+        symptom: Symptom,
+    ) -> impl Iterator<Item = &Episode<'a>> + Clone {
         self.episodes.get(&symptom).into_iter().flatten()
     }
 
     /// Returns the periods during which members logged a symptom that `is_wanted` accepts. Overlapping reports of the
     /// same problem from different members are merged into one period.
-    pub fn merged_episodes(&self, is_selected: impl Fn(Symptom) -> bool) -> Vec<Episode<'a>> {
+    pub(crate) fn merged_episodes(
+        &self,
+        is_selected: impl Fn(Symptom) -> bool,
+    ) -> Vec<Episode<'a>> {
         let episodes = self.episodes.values();
         let selected = episodes.filter(|episodes| is_selected(episodes[0].symptom));
         selected.flat_map(|list| merge_episodes(list)).collect()
     }
 
     /// Returns whether `member` had no leader at some time in `from..=to`.
-    pub fn was_leaderless(&self, member: usize, from: Timestamp, to: Timestamp) -> bool {
+    pub(crate) fn was_leaderless(&self, member: usize, from: Timestamp, to: Timestamp) -> bool {
         let mut episodes = self.episodes_of(Symptom::Leaderless);
         episodes.any(|episode| {
             episode.observers[0] == member && episode.from <= to && episode.earliest_end() >= from
         })
     }
 
-    pub fn member_index(&self, id: u64) -> Option<usize> {
+    pub(crate) fn member_index(&self, id: u64) -> Option<usize> {
         self.logs.iter().position(|log| log.id == id)
     }
 
-    pub fn has_info_lines(&self, member: usize) -> bool {
+    pub(crate) fn has_info_lines(&self, member: usize) -> bool {
         self.logs[member].has_info_lines()
     }
 
     /// Returns whether another member heard from `member` before `at`.
-    pub fn was_heard_before(&self, member: usize, at: Timestamp) -> bool {
+    pub(crate) fn was_heard_before(&self, member: usize, at: Timestamp) -> bool {
         let first = self.first_heard_after(member, Timestamp::MIN);
         first.is_some_and(|first| first < at)
     }
 
     /// Returns the first time after `at` at which another member heard from `member`.
-    pub fn first_heard_after(&self, member: usize, at: Timestamp) -> Option<Timestamp> {
+    pub(crate) fn first_heard_after(&self, member: usize, at: Timestamp) -> Option<Timestamp> {
         let id = self.logs[member].id;
         let mut later = self
             .heard_from_times
@@ -187,13 +198,13 @@ impl<'a> IndexedLogs<'a> {
     }
 
     /// Returns the process of `member` whose first and last log lines enclose `at`.
-    pub fn process_at(&self, member: usize, at: Timestamp) -> Option<&ProcessLog<'a>> {
+    pub(crate) fn process_at(&self, member: usize, at: Timestamp) -> Option<&ProcessLog<'a>> {
         let mut processes = self.processes[member].iter();
         processes.find(|process| (process.first().at..=process.last().at).contains(&at))
     }
 
     /// Returns the index of the member that was most recently elected leader as of `at`.
-    pub fn leader_at(&self, at: Timestamp) -> Option<usize> {
+    pub(crate) fn leader_at(&self, at: Timestamp) -> Option<usize> {
         let mut before = self.leaderships.iter().rev();
         before
             .find(|leadership| leadership.from <= at)
@@ -201,20 +212,20 @@ impl<'a> IndexedLogs<'a> {
     }
 
     /// Returns the size of the largest voter set in the logs, or 0 if they show none.
-    pub fn max_voters(&self) -> usize {
+    pub(crate) fn max_voters(&self) -> usize {
         let counts = self.voter_history.iter().map(|(_, ids)| ids.len());
         counts.max().unwrap_or(0)
     }
 
     /// Returns the IDs of the voters at time `at`, if an earlier line shows them.
-    pub fn voters_at(&self, at: Timestamp) -> Option<&[u64]> {
+    pub(crate) fn voters_at(&self, at: Timestamp) -> Option<&[u64]> {
         let (_, ids) = self.voter_history.iter().rfind(|(since, _)| *since <= at)?;
         Some(ids)
     }
 
     /// Returns whether losing the members listed in `without` would leave the cluster with no quorum at time `at`.
     /// Returns `false` if the logs don't show the voter set.
-    pub fn lacks_quorum_without(&self, absent_members: &[usize], at: Timestamp) -> bool {
+    pub(crate) fn lacks_quorum_without(&self, absent_members: &[usize], at: Timestamp) -> bool {
         let history = &self.voter_history;
         let known = history.partition_point(|(since, _)| *since <= at);
         history.get(known.max(1) - 1).is_some_and(|(_, ids)| {

@@ -19,7 +19,7 @@ const JSON_EXPORTS: [(&str, &[u8]); 3] = [
 
 /// A streaming scanner for the entries of a JSON export. It doesn't recurse, so any nesting depth is safe.
 #[derive(Debug, Default)]
-pub struct JsonExport {
+pub(crate) struct JsonExport {
     entry_path: &'static [u8],
     /// The brackets that are open.
     path: Vec<u8>,
@@ -31,7 +31,7 @@ pub struct JsonExport {
 
 impl JsonExport {
     /// Returns a scanner if `head` is the start of a JSON export.
-    pub fn detect(head: &[u8]) -> Option<JsonExport> {
+    pub(crate) fn detect(head: &[u8]) -> Option<JsonExport> {
         let head = Vec::from_iter(head.iter().take(256).copied().filter(u8::is_ascii_graphic));
         let is = |starts: &str| starts.split(' ').any(|it| head.starts_with(it.as_bytes()));
         let (_, entry_path) = JSON_EXPORTS.into_iter().find(|(starts, _)| is(starts))?;
@@ -42,7 +42,7 @@ impl JsonExport {
     }
 
     /// Advances by one byte. Returns the entry that it completes, if any.
-    pub fn feed_byte(&mut self, byte: u8) -> Option<String> {
+    pub(crate) fn feed_byte(&mut self, byte: u8) -> Option<String> {
         let is_syntax =
             !std::mem::take(&mut self.escaped) && (!self.in_string || b"\\\"".contains(&byte));
         match byte {
@@ -69,7 +69,7 @@ impl JsonExport {
     }
 
     /// Returns the buffered entry. Loki's `[time, line]` becomes an object with the labels of its stream.
-    pub fn take_entry(&mut self) -> String {
+    pub(crate) fn take_entry(&mut self) -> String {
         let entry = String::from_utf8_lossy(&std::mem::take(&mut self.entry)).into_owned();
         match serde_json::from_str::<Vec<Value>>(&entry).as_deref() {
             Ok([time, line, ..]) => format!(
@@ -83,7 +83,7 @@ impl JsonExport {
 
 /// A converter for the rows of a CSV file.
 #[derive(Debug)]
-pub struct CsvExport {
+pub(crate) struct CsvExport {
     reader: CsvReader,
     /// The lowercase column names.
     columns: Vec<String>,
@@ -93,7 +93,7 @@ pub struct CsvExport {
 
 impl CsvExport {
     /// Returns a converter if `header` names a column of log lines.
-    pub fn detect(header: &str) -> Option<CsvExport> {
+    pub(crate) fn detect(header: &str) -> Option<CsvExport> {
         let mut reader = CsvReader::new(b',', true);
         let columns = reader.records(&header.to_lowercase()).pop()?;
         let has_payload = columns
@@ -107,7 +107,7 @@ impl CsvExport {
     }
 
     /// Returns the JSON object for the row that `line` completes, or an empty line if the row continues.
-    pub fn convert(&mut self, line: &str) -> String {
+    pub(crate) fn convert(&mut self, line: &str) -> String {
         self.row.push_str(line);
         if self.row.matches('"').count() % 2 == 1 && self.row.len() < 1 << 16 {
             self.row.push(' ');
@@ -137,7 +137,7 @@ impl CsvExport {
     }
 
     /// Returns the start of a row whose closing quote is missing.
-    pub fn into_rest(self) -> String {
+    pub(crate) fn into_rest(self) -> String {
         self.row
     }
 }

@@ -9,7 +9,7 @@ use quorum_words::{Key, key};
 /// The diagnosis of a fatal error: `(description, advice, removes_member)`. The first two are translation keys;
 /// `description` is `None` if etcd's own message is clear enough. `removes_member` marks advice to remove the member
 /// from the cluster, which applies only if the process never recovered.
-pub type Diagnosis = (Option<Key>, Key, bool);
+pub(crate) type Diagnosis = (Option<Key>, Key, bool);
 
 const IS_REMOVAL_ADVICE: bool = true;
 
@@ -53,7 +53,7 @@ const KNOWN_ERRORS: &[(&[&str], Diagnosis)] = &[
 ];
 
 /// Returns the diagnosis for the error message `text`, if it is a known error.
-pub fn diagnose_error(text: &str) -> Option<Diagnosis> {
+pub(crate) fn diagnose_error(text: &str) -> Option<Diagnosis> {
     let matches = |pattern: &&str| matches_prefix(pattern, text);
     let mut known = KNOWN_ERRORS.iter();
     known.find_map(|(patterns, diagnosis)| patterns.iter().any(matches).then_some(*diagnosis))
@@ -84,7 +84,7 @@ const KNOWN_WARNINGS: &[(&[&str], Key)] = &[
 ];
 
 /// Returns the translation key of an explanation of the warning `text`, if there is one.
-pub fn explain_warning(text: &str) -> Option<Key> {
+pub(crate) fn explain_warning(text: &str) -> Option<Key> {
     let matches = |pattern: &&str| matches_prefix(pattern, text);
     let mut known = KNOWN_WARNINGS.iter();
     known.find_map(|(patterns, key)| patterns.iter().any(matches).then_some(*key))

@@ -180,7 +180,7 @@ impl FindingKind {
     }
 
     /// Returns whether the affected members are unavailable to the cluster for the duration of the finding.
-    pub fn is_member_outage(&self) -> bool {
+    pub(crate) fn is_member_outage(&self) -> bool {
         self.properties().2
     }
 
@@ -211,7 +211,7 @@ impl FindingKind {
     }
 
     /// Returns the strings that were copied from the logs, so that they can be anonymized.
-    pub fn quoted_texts_mut(&mut self) -> Vec<&mut String> {
+    pub(crate) fn quoted_texts_mut(&mut self) -> Vec<&mut String> {
         match self {
             Self::Failed { message, .. } => vec![message],
             Self::TlsRejected { address, error } => vec![address, error],
@@ -241,7 +241,7 @@ pub struct LeaderChange {
 
 impl LeaderChange {
     /// The value of `without` if the logs don't show when the old leader was lost or the new one was elected.
-    pub const UNKNOWN_GAP: i64 = -1;
+    pub(crate) const UNKNOWN_GAP: i64 = -1;
 }
 
 /// A Raft snapshot that a lagging member received in order to catch up.
@@ -279,7 +279,7 @@ pub struct Finding {
 }
 
 impl Finding {
-    pub fn new(kind: FindingKind, members: Vec<usize>, from: Timestamp) -> Finding {
+    pub(crate) fn new(kind: FindingKind, members: Vec<usize>, from: Timestamp) -> Finding {
         Finding {
             kind,
             members,
@@ -348,13 +348,16 @@ impl Finding {
         self.overlaps(from, until) && self.members.contains(&member)
     }
 
-    pub fn with_until(mut self, until: impl Into<Option<Timestamp>>) -> Finding {
+    pub(crate) fn with_until(mut self, until: impl Into<Option<Timestamp>>) -> Finding {
         self.until = until.into();
         self
     }
 
     /// Adds supporting log lines, skipping duplicates.
-    pub fn with_lines<L: Into<LineRef>>(mut self, lines: impl IntoIterator<Item = L>) -> Finding {
+    pub(crate) fn with_lines<L: Into<LineRef>>(
+        mut self,
+        lines: impl IntoIterator<Item = L>,
+    ) -> Finding {
         for line in lines.into_iter().map(Into::into) {
             if !self.lines.contains(&line) {
                 self.lines.push(line);
@@ -364,12 +367,12 @@ impl Finding {
     }
 
     /// Returns whether the finding's time range overlaps `from..=until`.
-    pub fn overlaps(&self, from: Timestamp, until: Timestamp) -> bool {
+    pub(crate) fn overlaps(&self, from: Timestamp, until: Timestamp) -> bool {
         self.from <= until && self.until.unwrap_or(Timestamp::MAX) >= from
     }
 
     /// Returns the sort key for reports: most severe first, then longest leaderless period, then earliest start.
-    pub fn severity_sort_key(&self) -> (std::cmp::Reverse<(u8, i64)>, Timestamp) {
+    pub(crate) fn severity_sort_key(&self) -> (std::cmp::Reverse<(u8, i64)>, Timestamp) {
         let unplanned = self.leader_change.filter(|change| !change.graceful);
         let weight = self.kind.properties().1 + u8::from(unplanned.is_some());
         // A forced new cluster can lose data, like corruption.

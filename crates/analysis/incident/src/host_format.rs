@@ -7,7 +7,7 @@ use std::borrow::Cow;
 /// The timestamp, level and message of a line.
 type HostLineParts<'a> = (Option<Stamp>, &'a str, Cow<'a, str>);
 
-pub fn parse_line(line: &str) -> Option<HostLineParts<'_>> {
+pub(crate) fn parse_line(line: &str) -> Option<HostLineParts<'_>> {
     let parsed = parse_logfmt(line).or_else(|| parse_terminal(line));
     parsed.or_else(|| parse_klog(line))
 }

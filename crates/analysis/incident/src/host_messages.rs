@@ -14,7 +14,7 @@ const ETCD_UNIT_DESCRIPTIONS: &str = "Lightweight Kubernetes,etcd...,etcd - ,Etc
 const TEMPORARY_START: &str = "Starting temporary etcd";
 
 /// Returns the kind of data directory that `line` names. The name in a truncated line may be incomplete.
-pub fn data_dir(line: &str, is_truncated: bool) -> Option<DataDir> {
+pub(crate) fn data_dir(line: &str, is_truncated: bool) -> Option<DataDir> {
     if line.contains("db/etcd-tmp") || line.contains(TEMPORARY_START) {
         return Some(DataDir::Temporary);
     }
@@ -23,13 +23,13 @@ pub fn data_dir(line: &str, is_truncated: bool) -> Option<DataDir> {
 }
 
 /// Returns the systemd unit that `text` is about, without `.service`.
-pub fn unit_name(text: &str) -> Option<&str> {
+pub(crate) fn unit_name(text: &str) -> Option<&str> {
     let name = text.split_once(".service")?.0.rsplit(' ').next()?;
     let is_safe = |c: char| c.is_ascii_alphanumeric() || "-_.@".contains(c);
     name.chars().all(is_safe).then_some(name)
 }
 
-pub fn parse_message(text: &str, texts: &mut TextInterner) -> Option<LogEvent> {
+pub(crate) fn parse_message(text: &str, texts: &mut TextInterner) -> Option<LogEvent> {
     let is = |pattern: &str| matches_prefix(pattern, text);
     let runs_etcd = |name: &str| {
         ETCD_PROGRAMS

@@ -4,7 +4,7 @@ use super::stamp::{self, Stamp};
 
 /// A journald entry whose fields are still being read.
 #[derive(Clone, PartialEq, Eq, Debug, Default)]
-pub struct JournalEntry {
+pub(crate) struct JournalEntry {
     has_fields: bool,
     /// The line number and the value of the `MESSAGE` field.
     pub message: Option<(u32, String)>,
@@ -15,7 +15,7 @@ pub struct JournalEntry {
 
 impl JournalEntry {
     /// Adds `line`, which has the given line number, to the entry. Returns `false` if it isn't a journald field.
-    pub fn parse_field(&mut self, line: &str, number: u32) -> bool {
+    pub(crate) fn parse_field(&mut self, line: &str, number: u32) -> bool {
         let is_name_byte = |byte: u8| byte.is_ascii_uppercase() || byte == b'_';
         let is_field = |name: &str| !name.is_empty() && name.bytes().all(is_name_byte);
         let Some((name, value)) = line.split_once('=').filter(|(name, _)| is_field(name)) else {

@@ -6,7 +6,7 @@ use std::borrow::Cow;
 
 /// The unparsed text of a JSON value.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-pub enum RawValue<'a> {
+pub(crate) enum RawValue<'a> {
     /// A string without its quotes, but with its escapes.
     String(&'a str),
     /// A number, array, object, `true`, `false` or `null`.
@@ -15,7 +15,7 @@ pub enum RawValue<'a> {
 
 impl<'a> RawValue<'a> {
     /// Returns the value as text, with string escapes decoded.
-    pub fn text(self) -> Cow<'a, str> {
+    pub(crate) fn text(self) -> Cow<'a, str> {
         match self {
             RawValue::String(text) => unescape(text),
             RawValue::NonString(text) => text.into(),
@@ -25,33 +25,33 @@ impl<'a> RawValue<'a> {
 
 /// An iterator over the names and values of a JSON object.
 #[derive(Clone, Copy, Debug)]
-pub struct Fields<'a> {
+pub(crate) struct Fields<'a> {
     rest: &'a str,
 }
 
 impl<'a> Fields<'a> {
     /// Returns the fields of the JSON object at the start of `text`.
-    pub fn new(text: &'a str) -> Fields<'a> {
+    pub(crate) fn new(text: &'a str) -> Fields<'a> {
         let rest = text.strip_prefix('{').unwrap_or("");
         Fields { rest }
     }
 
-    pub fn get(mut self, name: &str) -> Option<RawValue<'a>> {
+    pub(crate) fn get(mut self, name: &str) -> Option<RawValue<'a>> {
         self.find_map(|(key, value)| (key == name).then_some(value))
     }
 
-    pub fn get_text(self, name: &str) -> Option<Cow<'a, str>> {
+    pub(crate) fn get_text(self, name: &str) -> Option<Cow<'a, str>> {
         self.get(name).map(RawValue::text)
     }
 
     /// Returns whether the text ends before the object's closing brace.
-    pub fn is_truncated(mut self) -> bool {
+    pub(crate) fn is_truncated(mut self) -> bool {
         while self.next().is_some() {}
         !self.rest.trim_start().starts_with('}')
     }
 
     /// Returns the text after the object's closing brace.
-    pub fn trailing_text(mut self) -> &'a str {
+    pub(crate) fn trailing_text(mut self) -> &'a str {
         while self.next().is_some() {}
         self.rest.trim_start().strip_prefix('}').unwrap_or("")
     }
@@ -89,7 +89,7 @@ impl<'a> Iterator for Fields<'a> {
 }
 
 /// Splits the text after an opening quote at the closing quote. A truncated string extends to the end of `text`.
-pub fn split_string(text: &str) -> (&str, &str) {
+pub(crate) fn split_string(text: &str) -> (&str, &str) {
     let bytes = text.as_bytes();
     let mut at = 0;
     while let Some(found) = memchr2(b'"', b'\\', &bytes[at..]) {
@@ -120,7 +120,7 @@ fn value_end(text: &str) -> usize {
 }
 
 /// Decodes the escapes in a JSON string. Returns `text` unchanged if they are invalid.
-pub fn unescape(text: &str) -> Cow<'_, str> {
+pub(crate) fn unescape(text: &str) -> Cow<'_, str> {
     if memchr(b'\\', text.as_bytes()).is_none() {
         return text.into();
     }

@@ -8,7 +8,7 @@ use std::collections::HashMap;
 
 /// The period during which one member is leader in one term.
 #[derive(Clone, Debug)]
-pub struct Leadership<'a> {
+pub(crate) struct Leadership<'a> {
     /// The leader's member index.
     pub leader: usize,
     pub term: u64,
@@ -32,7 +32,7 @@ pub struct Leadership<'a> {
 }
 
 /// Returns the tenure of each leader, in chronological order. `logs_start` is the time of the first log line.
-pub fn find_leaderships(
+pub(crate) fn find_leaderships(
     logs: &[MemberLog],
     election: i64,
     logs_start: Timestamp,

@@ -24,7 +24,7 @@ pub struct LineArchive {
 }
 
 impl LineArchive {
-    pub fn add(&mut self, line: &str) {
+    pub(crate) fn add(&mut self, line: &str) {
         if self.pending.is_empty() {
             self.first_pending_line = self.line_count + 1;
         }
@@ -45,7 +45,7 @@ impl LineArchive {
         self.pending.clear();
     }
 
-    pub fn line_count(&self) -> u32 {
+    pub(crate) fn line_count(&self) -> u32 {
         self.line_count
     }
 
@@ -73,7 +73,10 @@ impl LineArchive {
     }
 
     /// Returns the number and text of each line in `numbers`, which must be in ascending order.
-    pub fn read_numbered(&self, numbers: impl IntoIterator<Item = u32>) -> Vec<(u32, String)> {
+    pub(crate) fn read_numbered(
+        &self,
+        numbers: impl IntoIterator<Item = u32>,
+    ) -> Vec<(u32, String)> {
         let mut picked = Vec::new();
         let mut numbers = numbers.into_iter().peekable();
         while let Some(number) = numbers.peek().copied() {

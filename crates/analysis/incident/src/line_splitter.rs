@@ -11,7 +11,7 @@ use std::io::Write;
 type LineCallback<'a> = &'a mut dyn FnMut(&str);
 
 #[derive(Debug, Default)]
-pub struct LineSplitter {
+pub(crate) struct LineSplitter {
     /// The file's first bytes, buffered until there are enough to detect gzip, the encoding and a JSON export.
     sniff_buffer: Vec<u8>,
     gzip: Option<MultiGzDecoder<Vec<u8>>>,
@@ -28,11 +28,15 @@ pub struct LineSplitter {
 
 /// The error returned when a gzip file can't be decompressed.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-pub struct CorruptGzip;
+pub(crate) struct CorruptGzip;
 
 impl LineSplitter {
     /// Processes the next chunk, calling `emit` for each completed line. Returns the number of decompressed bytes.
-    pub fn feed(&mut self, bytes: &[u8], emit: LineCallback<'_>) -> Result<usize, CorruptGzip> {
+    pub(crate) fn feed(
+        &mut self,
+        bytes: &[u8],
+        emit: LineCallback<'_>,
+    ) -> Result<usize, CorruptGzip> {
         const SNIFF_BYTES: usize = 256;
         if self.is_sniffed {
             return self.decompress(bytes, emit);
@@ -45,7 +49,7 @@ impl LineSplitter {
     }
 
     /// Ends the file and emits its last line, even if it has no line break.
-    pub fn finish(mut self, emit: LineCallback<'_>) -> Result<(), CorruptGzip> {
+    pub(crate) fn finish(mut self, emit: LineCallback<'_>) -> Result<(), CorruptGzip> {
         if !self.is_sniffed {
             self.detect_gzip(emit)?;
         }

@@ -62,7 +62,7 @@ pub enum PeerError {
 
 impl PeerError {
     /// Classifies a connection error message from etcd or Go.
-    pub fn classify(error: &str) -> PeerError {
+    pub(crate) fn classify(error: &str) -> PeerError {
         let has = |patterns: &[&str]| patterns.iter().any(|part| error.contains(part));
         match error {
             "EOF" => Self::Closed,
@@ -92,7 +92,7 @@ pub struct TextId(u32);
 
 /// Deduplicated storage for the strings from log lines that are needed after parsing.
 #[derive(Clone, Debug, Default)]
-pub struct TextInterner {
+pub(crate) struct TextInterner {
     pub strings: Vec<Box<str>>,
     ids: HashMap<Box<str>, TextId>,
 }
@@ -103,7 +103,7 @@ impl TextInterner {
     /// The maximum number of distinct strings; any further strings share one ID. Real logs stay below this limit.
     const MAX_TEXTS: usize = 20_000;
 
-    pub fn intern(&mut self, text: &str) -> TextId {
+    pub(crate) fn intern(&mut self, text: &str) -> TextId {
         let text = &text[..text.floor_char_boundary(TextInterner::MAX_TEXT_BYTES)];
         if let Some(id) = self.ids.get(text) {
             return *id;
@@ -116,7 +116,7 @@ impl TextInterner {
         id
     }
 
-    pub fn get(&self, id: TextId) -> &str {
+    pub(crate) fn get(&self, id: TextId) -> &str {
         &self.strings[id.0 as usize]
     }
 }
@@ -277,7 +277,7 @@ pub enum LogEvent {
 }
 
 impl LogEvent {
-    pub const fn from_symptom(symptom: Symptom, peer: u64, duration_us: i64) -> LogEvent {
+    pub(crate) const fn from_symptom(symptom: Symptom, peer: u64, duration_us: i64) -> LogEvent {
         LogEvent::SymptomReported {
             symptom,
             peer,
@@ -285,7 +285,7 @@ impl LogEvent {
         }
     }
 
-    pub fn is_recognized(self) -> bool {
+    pub(crate) fn is_recognized(self) -> bool {
         !matches!(
             self,
             Self::Routine | Self::Unrecognized | Self::OtherProgram
@@ -293,7 +293,7 @@ impl LogEvent {
     }
 
     /// Returns the nonzero member IDs that the event mentions.
-    pub fn member_ids_mut(&mut self) -> impl Iterator<Item = &mut u64> {
+    pub(crate) fn member_ids_mut(&mut self) -> impl Iterator<Item = &mut u64> {
         let ids = match self {
             LogEvent::LeaderChanged {
                 leader,
@@ -322,7 +322,7 @@ impl LogEvent {
 
 /// The interned strings and etcd settings collected from all logs.
 #[derive(Clone, Debug, Default)]
-pub struct TextsAndConfig {
+pub(crate) struct TextsAndConfig {
     pub texts: TextInterner,
     /// The `--initial-cluster` setting of each process that logged its configuration.
     pub initial_clusters: Vec<InitialCluster>,
@@ -338,7 +338,7 @@ pub struct TextsAndConfig {
 
 impl TextsAndConfig {
     /// Records that a member's Raft log had `entries` entries at time `at`.
-    pub fn record_raft_log_length(&mut self, at: Timestamp, entries: u64) {
+    pub(crate) fn record_raft_log_length(&mut self, at: Timestamp, entries: u64) {
         let [shortest, longest] = self.raft_log_length_range.get_or_insert([(at, entries); 2]);
         if entries < shortest.1 {
             *shortest = (at, entries);
@@ -351,7 +351,7 @@ impl TextsAndConfig {
 
 /// etcd's bootstrap settings: `--initial-cluster` and `--initial-cluster-token`.
 #[derive(Clone, PartialEq, Eq, Debug, Default)]
-pub struct InitialCluster {
+pub(crate) struct InitialCluster {
     /// The member names and peer URLs, as in `infra1=http://10.0.0.1:2380,…`.
     pub members: String,
     /// The cluster token, from which etcd derives member IDs.

@@ -22,14 +22,14 @@ pub enum Level {
 
 impl Level {
     /// Returns the level's name as logs spell it, which is empty if the level is unknown.
-    pub fn name(self) -> &'static str {
+    pub(crate) fn name(self) -> &'static str {
         ["", "info", "warning", "error", "fatal"][self as usize]
     }
 }
 
 /// The program that wrote a line, as far as the line itself shows.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-pub enum Origin {
+pub(crate) enum Origin {
     Unknown,
     /// The etcd server, according to the line's tag, package or stack trace.
     Etcd,
@@ -38,7 +38,7 @@ pub enum Origin {
 }
 
 #[derive(Clone, Debug)]
-pub struct LogMessage<'a> {
+pub(crate) struct LogMessage<'a> {
     pub stamp: Option<Stamp>,
     pub level: Level,
     pub text: Cow<'a, str>,
@@ -49,7 +49,7 @@ pub struct LogMessage<'a> {
 
 impl LogMessage<'_> {
     /// Returns whether the line is recognizably from or about etcd. Other programs use the same log formats.
-    pub fn is_from_etcd(&self) -> bool {
+    pub(crate) fn is_from_etcd(&self) -> bool {
         let field = |name| self.fields?.get_text(name);
         let by_caller = || field("caller").map(|caller| is_etcd_package(caller.split('/').next()));
         let by_trace = field("stacktrace").map(|trace| is_etcd_trace(&trace));
@@ -57,7 +57,7 @@ impl LogMessage<'_> {
     }
 
     /// Returns the message text, followed by the `error` field if there is one.
-    pub fn text_with_error(&self) -> String {
+    pub(crate) fn text_with_error(&self) -> String {
         let field = |name| self.fields?.get_text(name);
         match field("error").or_else(|| field("panic")) {
             Some(error) if !error.is_empty() => format!("{}: {error}", self.text),
@@ -68,7 +68,7 @@ impl LogMessage<'_> {
 
 /// Parses a log line. Text in an unknown format gets [`Level::Unknown`]. `has_etcd_tag` says whether a wrapper such as
 /// syslog attributed the line to etcd.
-pub fn parse_line(line: &str, has_etcd_tag: bool) -> LogMessage<'_> {
+pub(crate) fn parse_line(line: &str, has_etcd_tag: bool) -> LogMessage<'_> {
     let known = if line.starts_with('{') {
         parse_json(line)
     } else {
@@ -88,7 +88,7 @@ pub fn parse_line(line: &str, has_etcd_tag: bool) -> LogMessage<'_> {
 }
 
 /// Parses a line of a program around etcd.
-pub fn parse_host_line(line: &str) -> Option<LogMessage<'_>> {
+pub(crate) fn parse_host_line(line: &str) -> Option<LogMessage<'_>> {
     let (stamp, level, text) = host_format::parse_line(line)?;
     Some(LogMessage {
         stamp,
@@ -105,7 +105,7 @@ fn strip_raft_prefix(line: &str) -> &str {
 
 /// Parses a text line that starts with a timestamp: `2024-02-10 08:02:47.025304 W | etcdserver: …`,
 /// `raft2020/05/28 14:09:59 INFO: …`, or tab-separated columns.
-pub fn parse_timestamped(line: &str) -> Option<LogMessage<'_>> {
+pub(crate) fn parse_timestamped(line: &str) -> Option<LogMessage<'_>> {
     let inner = strip_raft_prefix(line);
     let (stamp, length) = stamp::parse_datetime(inner)?;
     let rest = &inner[length..];
@@ -219,7 +219,7 @@ fn is_etcd_package(name: Option<&str>) -> bool {
     PACKAGES.split(' ').any(|package| Some(package) == name)
 }
 
-pub fn parse_level(text: &str) -> Level {
+pub(crate) fn parse_level(text: &str) -> Level {
     match text {
         "W" | "warn" | "WARN" | "WARNING" | "warning" => Level::Warning,
         "E" | "error" | "ERROR" | "dpanic" => Level::Error,
@@ -230,7 +230,7 @@ pub fn parse_level(text: &str) -> Level {
 }
 
 /// Parses a member ID as etcd logs it: hexadecimal without leading zeros. 0 means no member.
-pub fn parse_member_id(text: &str) -> Option<u64> {
+pub(crate) fn parse_member_id(text: &str) -> Option<u64> {
     let is_hex = |byte: u8| byte.is_ascii_digit() || (b'a'..=b'f').contains(&byte);
     // IDs are hashes, so shorter strings are ordinary words such as "a" or "added".
     let is_id = (9..=16).contains(&text.len()) || text == "0";

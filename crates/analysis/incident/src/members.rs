@@ -39,7 +39,7 @@ impl IncidentMember {
 
 /// A member and its log records.
 #[derive(Clone, Debug, Default)]
-pub struct MemberLog {
+pub(crate) struct MemberLog {
     pub member: IncidentMember,
     pub id: u64,
     /// The records in chronological order. Times are on the member's own clock until `align_clocks` corrects them.
@@ -47,7 +47,7 @@ pub struct MemberLog {
 }
 
 /// Computes the ID of a founding member as etcd does, from its peer URLs and the cluster token.
-pub fn compute_member_id(urls: &[&str], token: &str) -> u64 {
+pub(crate) fn compute_member_id(urls: &[&str], token: &str) -> u64 {
     let mut urls = urls.to_vec();
     urls.shared_sort();
     let mut hash = Sha1::new();
@@ -58,7 +58,7 @@ pub fn compute_member_id(urls: &[&str], token: &str) -> u64 {
 }
 
 /// Returns the log of each member that the input mentions, sorted by member name.
-pub fn collect_logs(reader: &Reader, streams: &[LogStream]) -> Vec<MemberLog> {
+pub(crate) fn collect_logs(reader: &Reader, streams: &[LogStream]) -> Vec<MemberLog> {
     let metadata = &reader.metadata;
     let mut parts: Vec<LogSegment> = Vec::new();
     for stream in streams {
@@ -155,7 +155,7 @@ fn name_candidates<'a>(files: &'a [File], part: &'a LogSegment) -> Vec<&'a str> 
 
 /// Completes partial timestamps. Syslog omits the year, so it is inferred from other lines, or else chosen as the most
 /// recent year that puts the line before `now`. Leading lines without a timestamp get the time of the next line.
-pub fn fill_missing_times(streams: &mut [LogStream], now: Option<Timestamp>) {
+pub(crate) fn fill_missing_times(streams: &mut [LogStream], now: Option<Timestamp>) {
     let has_year = |at: &Timestamp| stamp::year(*at) > stamp::PLACEHOLDER_YEAR;
     let records = streams.iter().flat_map(|stream| &stream.records);
     let known = records.map(|record| record.at).find(has_year);
@@ -189,14 +189,14 @@ pub fn fill_missing_times(streams: &mut [LogStream], now: Option<Timestamp>) {
 
 impl MemberLog {
     /// Returns whether the log includes info-level lines. If it has only warnings, a missing line proves nothing.
-    pub fn has_info_lines(&self) -> bool {
+    pub(crate) fn has_info_lines(&self) -> bool {
         self.records
             .iter()
             .any(|line| line.level <= Level::Info && line.warning.is_none())
     }
 
     /// Returns the records with timestamps in `from..=to`.
-    pub fn lines_between(&self, from: Timestamp, to: Timestamp) -> &[Record] {
+    pub(crate) fn lines_between(&self, from: Timestamp, to: Timestamp) -> &[Record] {
         let first = self.records.partition_point(|record| record.at < from);
         let after = self.records.partition_point(|record| record.at <= to);
         &self.records[first..after.max(first)]

@@ -36,7 +36,7 @@ pub struct Observations {
 }
 
 impl Observations {
-    pub fn new(
+    pub(crate) fn new(
         streams: &[LogStream],
         evidence: &IndexedLogs<'_>,
         contradiction: Option<LineRef>,
@@ -69,12 +69,12 @@ impl Observations {
     }
 
     /// Returns the first and the last time of each group of warnings.
-    pub fn times(&self) -> impl Iterator<Item = Timestamp> {
+    pub(crate) fn times(&self) -> impl Iterator<Item = Timestamp> {
         let ranges = self.warnings.iter().filter_map(|group| group.times);
         ranges.flat_map(|(from, to)| [from, to])
     }
 
-    pub fn cited_lines(&self) -> impl Iterator<Item = LineRef> {
+    pub(crate) fn cited_lines(&self) -> impl Iterator<Item = LineRef> {
         let warnings = self.warnings.iter().map(|group| group.line);
         warnings
             .chain(self.unparsed_lines.map(|(line, _)| line))
@@ -82,7 +82,7 @@ impl Observations {
     }
 
     /// Keeps the first `max` groups of warnings, and counts the lines of the others as omitted.
-    pub fn truncate(&mut self, max: usize) {
+    pub(crate) fn truncate(&mut self, max: usize) {
         let omitted = self.warnings.split_off(max.min(self.warnings.len()));
         self.omitted_line_count = omitted.iter().fold(self.omitted_line_count, |sum, group| {
             sum.saturating_add(group.count)
@@ -90,7 +90,7 @@ impl Observations {
     }
 
     /// Returns whether every line was read, and every warning is harmless.
-    pub fn is_clean(&self) -> bool {
+    pub(crate) fn is_clean(&self) -> bool {
         let is_complete = self.unparsed_lines.is_none()
             && self.omitted_line_count == 0
             && self.contradiction.is_none();

@@ -6,7 +6,7 @@ use super::stamp::{SECOND, Timestamp};
 
 /// The log of one etcd process, from its start to its exit.
 #[derive(Clone, Copy, Debug)]
-pub struct ProcessLog<'a> {
+pub(crate) struct ProcessLog<'a> {
     /// The process's records, including the service manager's lines about its exit. Never empty.
     pub records: &'a [Record],
     /// Whether the log includes the start of the process.
@@ -14,51 +14,51 @@ pub struct ProcessLog<'a> {
 }
 
 impl<'a> ProcessLog<'a> {
-    pub fn first(&self) -> &'a Record {
+    pub(crate) fn first(&self) -> &'a Record {
         &self.records[0]
     }
 
-    pub fn last(&self) -> &'a Record {
+    pub(crate) fn last(&self) -> &'a Record {
         &self.records[self.records.len() - 1]
     }
 
-    pub fn find(&self, predicate: impl Fn(LogEvent) -> bool) -> Option<&'a Record> {
+    pub(crate) fn find(&self, predicate: impl Fn(LogEvent) -> bool) -> Option<&'a Record> {
         self.records.iter().find(|record| predicate(record.event))
     }
 
     /// Returns whether the process started with an empty data directory.
-    pub fn is_first_boot(&self) -> bool {
+    pub(crate) fn is_first_boot(&self) -> bool {
         let empty_log = LogEvent::RaftStarted { index: 0 };
         self.find(|event| event == empty_log).is_some()
     }
 
     /// Returns the time at which the process became ready to serve clients, if it did.
-    pub fn ready_at(&self) -> Option<Timestamp> {
+    pub(crate) fn ready_at(&self) -> Option<Timestamp> {
         self.find(|event| matches!(event, LogEvent::Ready | LogEvent::NamePublished { .. }))
             .map(|ready| ready.at)
     }
 
     /// Returns whether the process had started, but wasn't ready to serve clients yet, at time `at`.
-    pub fn is_starting_at(&self, at: Timestamp) -> bool {
+    pub(crate) fn is_starting_at(&self, at: Timestamp) -> bool {
         self.has_start && self.ready_at().is_none_or(|ready| ready > at)
     }
 
     /// Returns whether the process is known to have been running at `at` or later. The last lines of an excerpt may be
     /// from the next process, which logs a few lines before its first recognizable startup line.
-    pub fn runs_until(&self, at: Timestamp) -> bool {
+    pub(crate) fn runs_until(&self, at: Timestamp) -> bool {
         let mut later = self.records.iter().rev().take_while(|line| line.at >= at);
         later.any(|line| line.event.is_recognized() && line.event != LogEvent::Harmless)
     }
 
     /// Returns the line with which the process forces a new cluster, if any.
-    pub fn force_new_cluster_line(&self) -> Option<&'a Record> {
+    pub(crate) fn force_new_cluster_line(&self) -> Option<&'a Record> {
         self.find(|event| event == LogEvent::ForcesNewCluster)
     }
 }
 
 /// Removes the lines of the temporary etcd that k3s and RKE2 run on a copy of the data at every restart, because its
 /// election and member removals don't affect the cluster. Its failure does: the real etcd doesn't start then.
-pub fn remove_temporary(records: &mut Vec<Record>) {
+pub(crate) fn remove_temporary(records: &mut Vec<Record>) {
     use LogEvent::{FatalError, ProcessExited, Rebooted};
     let mut kept: Vec<Record> = Vec::new();
     for process in split_processes(records) {
@@ -81,7 +81,7 @@ pub fn remove_temporary(records: &mut Vec<Record>) {
     *records = kept;
 }
 
-pub fn split_processes(records: &[Record]) -> Vec<ProcessLog<'_>> {
+pub(crate) fn split_processes(records: &[Record]) -> Vec<ProcessLog<'_>> {
     use LogEvent::Harmless;
     let mut starts: Vec<usize> = Vec::new();
     let (mut reached, mut is_up, mut has_exited) = (None::<StartupPhase>, false, false);

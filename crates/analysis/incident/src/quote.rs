@@ -17,7 +17,7 @@ pub fn summarize_line(line: &str) -> Option<LineSummary> {
 }
 
 /// Summarizes the message at `position` in a line, which has several if line breaks were lost.
-pub fn summarize_message(line: &str, position: u8) -> Option<LineSummary> {
+pub(crate) fn summarize_message(line: &str, position: u8) -> Option<LineSummary> {
     let inner = super::envelope::unwrap_line(line);
     let mut message = log_format::parse_line(&inner.payload, inner.has_etcd_tag);
     for _ in 0..position {

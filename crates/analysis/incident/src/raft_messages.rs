@@ -7,7 +7,7 @@ use super::log_format::parse_member_id;
 use quorum_base::SharedSort;
 
 /// Returns the text between `before` and `after`, or from `before` to the end if `after` is missing.
-pub fn text_between<'a>(text: &'a str, before: &str, after: &str) -> Option<&'a str> {
+pub(crate) fn text_between<'a>(text: &'a str, before: &str, after: &str) -> Option<&'a str> {
     let (_, rest) = text.split_once(before)?;
     Some(rest.split_once(after).map_or(rest, |(found, _)| found))
 }
@@ -18,19 +18,22 @@ fn chars_after<'a>(text: &'a str, before: &str, is_part: fn(&char) -> bool) -> O
     rest.split(|c: char| !is_part(&c)).next()
 }
 
-pub fn number_after(text: &str, before: &str) -> Option<u64> {
+pub(crate) fn number_after(text: &str, before: &str) -> Option<u64> {
     // Terms and indices fit in an `i64`, which leaves room for arithmetic on the result.
     let digits = chars_after(text, before, char::is_ascii_digit)?;
     digits.parse().ok().map(i64::unsigned_abs)
 }
 
 /// Parses the hexadecimal member ID that follows `before`.
-pub fn id_after(text: &str, before: &str) -> Option<u64> {
+pub(crate) fn id_after(text: &str, before: &str) -> Option<u64> {
     parse_member_id(chars_after(text, before, char::is_ascii_hexdigit)?)
 }
 
 /// Returns the author's member ID and the event (if recognized) of a Raft log message, or `None` for other messages.
-pub fn parse_message(text: &str, texts: &mut TextInterner) -> Option<(u64, Option<LogEvent>)> {
+pub(crate) fn parse_message(
+    text: &str,
+    texts: &mut TextInterner,
+) -> Option<(u64, Option<LogEvent>)> {
     let (subject, rest) = text.split_once(' ')?;
     let next = rest.split_once(' ');
     let (author, event) = match subject {
@@ -140,7 +143,7 @@ fn parse_vote(action: &str) -> Option<LogEvent> {
 }
 
 /// Parses the decimal voter IDs in `voters=(1 2 3) learners=(4)`. For a joint configuration, returns both lists' union.
-pub fn parse_voters(list: &str) -> Vec<u64> {
+pub(crate) fn parse_voters(list: &str) -> Vec<u64> {
     let inner = text_between(list, "voters=(", " learners").unwrap_or_default();
     let numbers = inner.split(|c: char| !c.is_ascii_digit());
     let mut voters: Vec<u64> = numbers.filter_map(|number| number.parse().ok()).collect();
@@ -150,7 +153,7 @@ pub fn parse_voters(list: &str) -> Vec<u64> {
 }
 
 /// Returns whether `text` starts with `pattern`, in which `*` matches any text.
-pub fn matches_prefix(pattern: &str, text: &str) -> bool {
+pub(crate) fn matches_prefix(pattern: &str, text: &str) -> bool {
     if !pattern.starts_with('*') && pattern.bytes().next() != text.bytes().next() {
         return false;
     }

@@ -37,7 +37,7 @@ pub struct File {
 
 /// The log records from one source: a whole file, or the lines of a file that share a pod, host or container label.
 #[derive(Clone, Debug, Default)]
-pub struct LogStream {
+pub(crate) struct LogStream {
     /// The index of the file in `Reader::files`.
     pub file: u16,
     /// The pod, host or container name that prefixes the lines, or the file name in a `tail` header.
@@ -63,7 +63,7 @@ pub struct LogStream {
 
 impl LogStream {
     /// Returns whether the newest lines come first, as in some exports.
-    pub fn is_reversed(&self) -> bool {
+    pub(crate) fn is_reversed(&self) -> bool {
         self.time_direction < 0
     }
 

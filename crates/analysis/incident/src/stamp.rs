@@ -129,7 +129,7 @@ const MONTHS: [&str; 12] = [
 ];
 
 /// Parses a leading syslog timestamp (`Dec  2 10:00:00.123`: no year or zone), and returns it with its length in bytes.
-pub fn parse_syslog(text: &str) -> Option<(Stamp, usize)> {
+pub(crate) fn parse_syslog(text: &str) -> Option<(Stamp, usize)> {
     let (name, rest) = text.split_once(' ')?;
     let lower: String = name.chars().take(3).flat_map(char::to_lowercase).collect();
     let known = |names: &&str| name.len() <= 10 && names.split(' ').any(|name| name == lower);
@@ -150,7 +150,7 @@ pub fn parse_syslog(text: &str) -> Option<(Stamp, usize)> {
 }
 
 /// Parses a Unix timestamp. The unit (s, ms, µs or ns) is inferred from the number's magnitude.
-pub fn parse_epoch(text: &str) -> Option<Stamp> {
+pub(crate) fn parse_epoch(text: &str) -> Option<Stamp> {
     let (whole, rest) = text.split_once('.').unwrap_or((text, ""));
     let whole: i64 = whole.parse().ok().filter(|number| *number > 0)?;
     let at = match whole {
@@ -176,7 +176,7 @@ pub fn parse_any(text: &str) -> Option<Stamp> {
 }
 
 /// Parses a Go duration (`1m0.1s`, `102.7ms`, `4.311µs`) into microseconds. A number without a unit means seconds.
-pub fn parse_duration(text: &str) -> Option<i64> {
+pub(crate) fn parse_duration(text: &str) -> Option<i64> {
     let mut rest = text.trim();
     let mut us = 0.0;
     while !rest.is_empty() {

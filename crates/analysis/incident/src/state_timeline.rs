@@ -49,7 +49,7 @@ impl StateInterval {
 }
 
 /// Clips a member's timeline to the range from `from` to `to`. Returns `(start, end, state)` for each interval.
-pub fn clip_intervals(
+pub(crate) fn clip_intervals(
     lane: &[StateInterval],
     (from, to): (Timestamp, Timestamp),
 ) -> Vec<(Timestamp, Timestamp, MemberState)> {
@@ -80,7 +80,7 @@ pub struct Vote {
 }
 
 /// Returns the timeline of each member's states, indexed by member.
-pub fn build_state_timelines(
+pub(crate) fn build_state_timelines(
     evidence: &IndexedLogs<'_>,
     found: &[Finding],
 ) -> Vec<Vec<StateInterval>> {
@@ -207,7 +207,7 @@ fn overwrite_range(lane: &mut Vec<StateInterval>, now: StateInterval, until: Opt
 }
 
 /// Returns all vote requests and responses, sorted by send time.
-pub fn collect_votes(evidence: &IndexedLogs<'_>) -> Vec<Vote> {
+pub(crate) fn collect_votes(evidence: &IndexedLogs<'_>) -> Vec<Vote> {
     /// The candidate's member index, and the ballot as the candidate logs it.
     type RequestKey = (usize, Ballot);
     let lines = |observer: usize| {
@@ -268,7 +268,7 @@ pub fn collect_votes(evidence: &IndexedLogs<'_>) -> Vec<Vote> {
             votes.push(Vote {
                 from: to,
                 to: member,
-                granted: granted,
+                granted,
                 sent,
                 arrived: result.map(|(at, _)| at),
                 ..request

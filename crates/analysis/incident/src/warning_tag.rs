@@ -14,7 +14,7 @@ const KEYWORDS: &str = "error,warn,fatal,panic:,x509,failed,failure,cannot,could
     stopping rke2,stopping rancher,trace[";
 
 /// Returns whether the start of `text` has a word that suggests a failure. Stack traces don't count.
-pub fn has_keyword(text: &str) -> bool {
+pub(crate) fn has_keyword(text: &str) -> bool {
     let head = text[..text.floor_char_boundary(160)].to_ascii_lowercase();
     let is_trace = head.contains("0x") && (head.ends_with(')') || head.contains(" +0x"));
     static LIST: LazyLock<Vec<&[u8]>> =
@@ -30,7 +30,7 @@ pub fn has_keyword(text: &str) -> bool {
 }
 
 /// Returns the tag by which `message` is grouped, or `None` if it is no warning. `line` is its text as logged.
-pub fn tag(
+pub(crate) fn tag(
     line: &str,
     message: &LogMessage<'_>,
     event: LogEvent,

@@ -61,7 +61,7 @@ impl WarningGroup {
 
 /// Returns the groups of warnings in `streams`: fatal lines first, then those about etcd, then the most severe and
 /// frequent. `logs` supplies each line's member and corrected time.
-pub fn group_warnings(streams: &[LogStream], logs: &[MemberLog]) -> Vec<WarningGroup> {
+pub(crate) fn group_warnings(streams: &[LogStream], logs: &[MemberLog]) -> Vec<WarningGroup> {
     // Rotated files may overlap. `files` holds the file whose copy of a line counts, by the line's time and hash.
     let (mut authors, mut files, mut indices) = (HashMap::new(), HashMap::new(), HashMap::new());
     for (member, log) in logs.iter().enumerate() {

@@ -57,7 +57,7 @@ impl Notation {
     }
 
     /// Returns the names, unless they are S1, S2 and so on.
-    pub fn custom_names(&self) -> Option<&[String]> {
+    pub(crate) fn custom_names(&self) -> Option<&[String]> {
         let mut names = self.names.iter().enumerate();
         names
             .any(|(member, name)| *name != default_name(member))
@@ -68,7 +68,7 @@ impl Notation {
         &self.labels[member]
     }
 
-    pub fn first_index(&self) -> usize {
+    pub(crate) fn first_index(&self) -> usize {
         self.first_index
     }
 

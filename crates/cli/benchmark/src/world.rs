@@ -69,11 +69,6 @@ impl WorldLoad {
         }
     }
 
-    /// Returns whether a safety property has been violated. Always `false` if checking is disabled.
-    pub fn is_violated(&self) -> bool {
-        self.checker.as_ref().is_some_and(Checker::is_violated)
-    }
-
     fn step(&mut self) {
         self.world.step();
         let returned = self.process_trace();
@@ -142,7 +137,7 @@ mod tests {
         let mut load = WorldLoad::new(3, 16, true);
         load.run(3_000);
         assert!(load.writes_sent > 100, "{}", load.writes_sent);
-        assert!(!load.is_violated());
+        assert!(!load.checker.unwrap().is_violated());
     }
 
     #[test]

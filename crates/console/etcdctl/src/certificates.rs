@@ -21,7 +21,7 @@ pub(super) struct TlsConfig {
 
 impl TlsConfig {
     /// Reads the TLS flags, checking the `--cert`, `--key` and `--cacert` files in the same order as etcdctl.
-    pub fn from_flags(call: &Invocation) -> Result<TlsConfig, StopReason> {
+    pub(crate) fn from_flags(call: &Invocation) -> Result<TlsConfig, StopReason> {
         let [cert, key, ca] = ["cert", "key", "cacert"].map(|flag| call.flag_text(flag));
         let read = |path: &str| call.env.read_pem(path, path);
         let identity = load_key_pair(cert, key, &read).or_else(|why| fail(exit::BAD_ARGS, why))?;
@@ -36,7 +36,7 @@ impl TlsConfig {
     }
 
     /// Returns whether a connection to `endpoint` uses TLS and, if so, whether both sides trust each other.
-    pub fn connection_security(self, endpoint: &str) -> Security {
+    pub(crate) fn connection_security(self, endpoint: &str) -> Security {
         let with_tls = match endpoint.split_once("://") {
             Some((scheme, _)) => scheme.eq_ignore_ascii_case("https"),
             None => self.uses_tls,

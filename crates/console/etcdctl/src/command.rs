@@ -29,7 +29,7 @@ pub(crate) struct Command {
 
 impl Command {
     /// Creates a command with no flags, subcommands or handler.
-    pub const fn new(usage: &'static str, about: &'static str) -> Command {
+    pub(crate) const fn new(usage: &'static str, about: &'static str) -> Command {
         Command {
             usage,
             about,
@@ -40,27 +40,27 @@ impl Command {
         }
     }
 
-    pub const fn with_handler(mut self, run: CommandFunction) -> Command {
+    pub(crate) const fn with_handler(mut self, run: CommandFunction) -> Command {
         self.handler = Some(run);
         self
     }
 
-    pub const fn with_flags(mut self, flags: &'static [Flag]) -> Command {
+    pub(crate) const fn with_flags(mut self, flags: &'static [Flag]) -> Command {
         self.flags = flags;
         self
     }
 
-    pub const fn with_persistent_flags(mut self, flags: &'static [Flag]) -> Command {
+    pub(crate) const fn with_persistent_flags(mut self, flags: &'static [Flag]) -> Command {
         self.persistent_flags = flags;
         self
     }
 
-    pub const fn with_subcommands(mut self, sub: &'static [Command]) -> Command {
+    pub(crate) const fn with_subcommands(mut self, sub: &'static [Command]) -> Command {
         self.subcommands = sub;
         self
     }
 
-    pub fn name(&self) -> &'static str {
+    pub(crate) fn name(&self) -> &'static str {
         self.usage.split(' ').next().unwrap_or_default()
     }
 }
@@ -83,7 +83,7 @@ pub(crate) struct Invocation<'a> {
 
 impl<'a> Invocation<'a> {
     /// Creates an invocation of the last command in `path`, with no arguments parsed yet.
-    pub fn new(
+    pub(crate) fn new(
         path: CommandPath,
         argv: &'a [String],
         env: &'a Env,
@@ -101,16 +101,16 @@ impl<'a> Invocation<'a> {
     }
 
     /// Returns the invoked command, which is the last one in `path`.
-    pub fn command(&self) -> &'static Command {
+    pub(crate) fn command(&self) -> &'static Command {
         self.command_path[self.command_path.len() - 1]
     }
 
-    pub fn release(&self) -> &'static Release {
+    pub(crate) fn release(&self) -> &'static Release {
         self.env.release()
     }
 
     /// Ends a command that the real program has and the console can't run. `advice` is one or more sentences.
-    pub fn not_simulated(&mut self, advice: &str) -> Result<NextStep, StopReason> {
+    pub(crate) fn not_simulated(&mut self, advice: &str) -> Result<NextStep, StopReason> {
         let (command, version) = (path_name(&self.command_path), self.release().version);
         self.out.hint(&format!(
             "`{command}` exists in etcd {version}, but is not simulated. {advice}"
@@ -119,32 +119,32 @@ impl<'a> Invocation<'a> {
     }
 
     /// Returns a flag's value, or its default if the flag wasn't given.
-    pub fn flag_text(&self, name: &str) -> &str {
+    pub(crate) fn flag_text(&self, name: &str) -> &str {
         self.parsed.flag_text(&self.accepted_flags, name)
     }
 
-    pub fn flag_bool(&self, name: &str) -> bool {
+    pub(crate) fn flag_bool(&self, name: &str) -> bool {
         go::parse_bool(self.flag_text(name)).unwrap_or_default()
     }
 
-    pub fn flag_int(&self, name: &str) -> i64 {
+    pub(crate) fn flag_int(&self, name: &str) -> i64 {
         go::parse_int(self.flag_text(name), 0).unwrap_or_default()
     }
 
     /// Returns a duration flag such as `--command-timeout=5s` in microseconds, or 0 if it is negative.
-    pub fn flag_micros(&self, name: &str) -> u64 {
+    pub(crate) fn flag_micros(&self, name: &str) -> u64 {
         let us = go::parse_duration_us(self.flag_text(name)).unwrap_or_default();
         u64::try_from(us).unwrap_or(0)
     }
 
     /// Parses the `--write-out` flag.
-    pub fn output_format(&self) -> Result<Format, StopReason> {
+    pub(crate) fn output_format(&self) -> Result<Format, StopReason> {
         let format = Format::from_name(self.flag_text("write-out"));
         format.map_or_else(|| fail(exit::BAD_FEATURE, "unsupported output format"), Ok)
     }
 
     /// Returns the positional arguments.
-    pub fn args(&self) -> &[String] {
+    pub(crate) fn args(&self) -> &[String] {
         &self.parsed.args
     }
 }
@@ -211,7 +211,7 @@ pub(crate) struct Stdin<'a> {
 impl<'a> Stdin<'a> {
     /// Reads the next line, including its newline if it has one. Returns `None` at the end of input, and
     /// [`StopReason::NeedsInput`] if the input is still open and has no complete line.
-    pub fn read_line(&mut self) -> Result<Option<&'a str>, StopReason> {
+    pub(crate) fn read_line(&mut self) -> Result<Option<&'a str>, StopReason> {
         let end = match self.text.find('\n') {
             Some(at) => at + 1,
             None if self.is_open => return Err(StopReason::NeedsInput),
@@ -223,7 +223,7 @@ impl<'a> Stdin<'a> {
     }
 
     /// Reads all remaining input. Fails with [`StopReason::NeedsInput`] if the input is still open.
-    pub fn read_to_end(&mut self) -> Result<&'a str, StopReason> {
+    pub(crate) fn read_to_end(&mut self) -> Result<&'a str, StopReason> {
         if self.is_open {
             return Err(StopReason::NeedsInput);
         }

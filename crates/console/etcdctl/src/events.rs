@@ -17,7 +17,7 @@ const ERR_WATCH_CANCELED: &str = "watch is canceled by the server";
 impl Printer {
     /// Prints the output for one event of the running command, such as a response. Returns `Ok` while the command is
     /// still running, and `Err` once it has ended, even if it succeeded.
-    pub fn handle_event(&mut self, event: &ProgramEvent) -> Result<(), StopReason> {
+    pub(crate) fn handle_event(&mut self, event: &ProgramEvent) -> Result<(), StopReason> {
         if let Subcommand::V2(printer) = &mut self.subcommand {
             let result = printer.handle_event(event, &mut self.out);
             self.pending_spawns.append(&mut printer.pending_spawns);

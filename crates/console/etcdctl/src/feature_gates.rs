@@ -10,7 +10,7 @@ pub(crate) struct FeatureGates(BTreeMap<&'static str, bool>);
 
 impl FeatureGates {
     /// Applies one value of `--feature-gates`, such as `InitialCorruptCheck=true,AllBeta=false`.
-    pub fn set(&mut self, release: &Release, list: &str) -> Result<(), String> {
+    pub(crate) fn set(&mut self, release: &Release, list: &str) -> Result<(), String> {
         for pair in list.split(',').filter(|pair| !pair.is_empty()) {
             let Some((name, value)) = pair.split_once('=') else {
                 return Err(format!("missing bool value for {}", pair.trim()));
@@ -37,7 +37,7 @@ impl FeatureGates {
     }
 
     /// Applies the older flags that set features, and checks the result. `flag_value` looks up a given flag.
-    pub fn validate<'a>(
+    pub(crate) fn validate<'a>(
         mut self,
         release: &Release,
         flag_value: impl Fn(&str) -> Option<&'a str>,

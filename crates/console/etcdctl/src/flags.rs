@@ -48,7 +48,7 @@ impl FlagKind {
 }
 
 impl Flag {
-    pub const fn new(
+    pub(crate) const fn new(
         name: &'static str,
         kind: FlagKind,
         default: &'static str,
@@ -64,50 +64,50 @@ impl Flag {
     }
 
     /// Creates a boolean flag that defaults to `false`.
-    pub const fn bool_off(name: &'static str, about: &'static str) -> Flag {
+    pub(crate) const fn bool_off(name: &'static str, about: &'static str) -> Flag {
         Flag::new(name, FlagKind::Bool, "false", about)
     }
 
     /// Creates a boolean flag that defaults to `true`.
-    pub const fn bool_on(name: &'static str, about: &'static str) -> Flag {
+    pub(crate) const fn bool_on(name: &'static str, about: &'static str) -> Flag {
         Flag::new(name, FlagKind::Bool, "true", about)
     }
 
-    pub const fn text(name: &'static str, about: &'static str) -> Flag {
+    pub(crate) const fn text(name: &'static str, about: &'static str) -> Flag {
         Flag::new(name, FlagKind::Text, "", about)
     }
 
-    pub const fn int(name: &'static str, about: &'static str) -> Flag {
+    pub(crate) const fn int(name: &'static str, about: &'static str) -> Flag {
         Flag::new(name, FlagKind::Int, "0", about)
     }
 
-    pub const fn uint(name: &'static str, about: &'static str) -> Flag {
+    pub(crate) const fn uint(name: &'static str, about: &'static str) -> Flag {
         Flag::new(name, FlagKind::Uint, "0", about)
     }
 
     /// Creates a duration flag. The caller must set its default with `.default(…)`.
-    pub const fn duration(name: &'static str, about: &'static str) -> Flag {
+    pub(crate) const fn duration(name: &'static str, about: &'static str) -> Flag {
         Flag::new(name, FlagKind::Duration, "", about)
     }
 
-    pub const fn with_default(mut self, value: &'static str) -> Flag {
+    pub(crate) const fn with_default(mut self, value: &'static str) -> Flag {
         self.default = value;
         self
     }
 
     /// Adds a one-letter shorthand, such as `-w`.
-    pub const fn with_short(mut self, letter: char) -> Flag {
+    pub(crate) const fn with_short(mut self, letter: char) -> Flag {
         self.short = Some(letter);
         self
     }
 
     /// Returns whether `name` is the flag's long name or its shorthand letter.
-    pub fn has_name(&self, name: &str) -> bool {
+    pub(crate) fn has_name(&self, name: &str) -> bool {
         self.name == name || self.short.is_some_and(|letter| name == letter.to_string())
     }
 
     /// Checks that `value` has the flag's type. Fails with pflag's error message.
-    pub fn validate(&self, value: &str) -> Result<(), String> {
+    pub(crate) fn validate(&self, value: &str) -> Result<(), String> {
         self.kind.validate(value).map_err(|message| {
             let name = match self.short {
                 Some(short) => format!("-{short}, --{}", self.name),
@@ -132,7 +132,7 @@ pub(crate) struct ParsedArgs {
 
 impl ParsedArgs {
     /// Parses `words` like pflag, accepting only the given `flags`. Fails with pflag's error message.
-    pub fn parse(words: &[String], flags: &[&'static Flag]) -> Result<ParsedArgs, String> {
+    pub(crate) fn parse(words: &[String], flags: &[&'static Flag]) -> Result<ParsedArgs, String> {
         let mut values = ParsedArgs::default();
         let mut rest = words.iter();
         while let Some(word) = rest.next() {
@@ -179,7 +179,10 @@ impl ParsedArgs {
     }
 
     /// Parses `words` like Go's `flag` package, for v2 commands. See [`parse_go_flags`].
-    pub fn parse_go_style(words: &[String], flags: &[&'static Flag]) -> Result<ParsedArgs, String> {
+    pub(crate) fn parse_go_style(
+        words: &[String],
+        flags: &[&'static Flag],
+    ) -> Result<ParsedArgs, String> {
         let mut given = Vec::new();
         let find = |name: &str| flags.iter().find(|flag| flag.has_name(name)).copied();
         let kind = |name: &str| find(name).map(|flag| flag.kind);
@@ -194,24 +197,24 @@ impl ParsedArgs {
     }
 
     /// Sets a flag, overriding any earlier value. Fails with pflag's error message if the value is invalid.
-    pub fn set(&mut self, flag: &'static Flag, value: String) -> Result<(), String> {
+    pub(crate) fn set(&mut self, flag: &'static Flag, value: String) -> Result<(), String> {
         flag.validate(&value)?;
         self.flag_values.push((flag, value));
         Ok(())
     }
 
     /// Appends the flags and arguments of `other`. Its flags take precedence.
-    pub fn extend(&mut self, other: ParsedArgs) {
+    pub(crate) fn extend(&mut self, other: ParsedArgs) {
         self.flag_values.extend(other.flag_values);
         self.args.extend(other.args);
     }
 
-    pub fn has_flag(&self, name: &str) -> bool {
+    pub(crate) fn has_flag(&self, name: &str) -> bool {
         self.flag_values.iter().any(|(flag, _)| flag.name == name)
     }
 
     /// Returns the last value given for the flag `name`, or else its default from `flags`.
-    pub fn flag_text<'a>(&'a self, flags: &[&'a Flag], name: &str) -> &'a str {
+    pub(crate) fn flag_text<'a>(&'a self, flags: &[&'a Flag], name: &str) -> &'a str {
         let given = self
             .flag_values
             .iter()
@@ -225,7 +228,7 @@ impl ParsedArgs {
     }
 
     /// Returns the items from all occurrences of a comma-separated list flag.
-    pub fn flag_list(&self, name: &str) -> Vec<String> {
+    pub(crate) fn flag_list(&self, name: &str) -> Vec<String> {
         let given = self
             .flag_values
             .iter()

@@ -20,7 +20,7 @@ pub struct Output {
 }
 
 impl Output {
-    pub fn print(&mut self, stream: Stream, text: &str) {
+    pub(crate) fn print(&mut self, stream: Stream, text: &str) {
         match self.chunks.last_mut() {
             _ if text.is_empty() => {}
             Some((last, before)) if *last == stream => before.push_str(text),
@@ -29,7 +29,7 @@ impl Output {
     }
 
     /// Prints a line to standard output.
-    pub fn println(&mut self, text: &str) {
+    pub(crate) fn println(&mut self, text: &str) {
         self.print(Stream::Stdout, text);
         self.print(Stream::Stdout, "\n");
     }
@@ -98,12 +98,12 @@ const FORMATS: [(Format, &str); 5] = [
 ];
 
 impl Format {
-    pub fn from_name(name: &str) -> Option<Format> {
+    pub(crate) fn from_name(name: &str) -> Option<Format> {
         let found = FORMATS.iter().find(|(_, known)| *known == name);
         found.map(|(format, _)| *format)
     }
 
-    pub fn name(self) -> &'static str {
+    pub(crate) fn name(self) -> &'static str {
         FORMATS[self as usize].1
     }
 }
@@ -130,16 +130,16 @@ pub(crate) fn fail<T>(code: u8, message: impl Into<String>) -> Result<T, StopRea
 /// etcdctl's exit codes.
 pub(crate) mod exit {
     /// A general error, usually from the server.
-    pub const ERROR: u8 = 1;
+    pub(crate) const ERROR: u8 = 1;
     /// The client could not connect or log in.
-    pub const BAD_CONNECTION: u8 = 2;
+    pub(crate) const BAD_CONNECTION: u8 = 2;
     /// Standard input could not be parsed.
-    pub const INVALID_INPUT: u8 = 3;
+    pub(crate) const INVALID_INPUT: u8 = 3;
     /// A flag has an unsupported value.
-    pub const BAD_FEATURE: u8 = 4;
+    pub(crate) const BAD_FEATURE: u8 = 4;
     /// The command was interrupted, the server canceled a watch, or `snapshot save` failed.
-    pub const INTERRUPTED: u8 = 5;
+    pub(crate) const INTERRUPTED: u8 = 5;
     /// The process was killed by Ctrl-C: 128 plus the number of SIGINT (2), as shells report it.
-    pub const KILLED: u8 = 130;
-    pub const BAD_ARGS: u8 = 128;
+    pub(crate) const KILLED: u8 = 130;
+    pub(crate) const BAD_ARGS: u8 = 128;
 }

@@ -21,22 +21,22 @@ pub(crate) struct Pem {
 
 impl Pem {
     /// Returns the certificates and keys of a control plane node.
-    pub fn all() -> impl Iterator<Item = Pem> {
+    pub(crate) fn all() -> impl Iterator<Item = Pem> {
         PATH_STEMS
             .into_iter()
             .flat_map(|stem| [false, true].map(|is_key| Pem { stem, is_key }))
     }
 
-    pub fn original_path(self) -> String {
+    pub(crate) fn original_path(self) -> String {
         format!("{}.{}", self.stem, if self.is_key { "key" } else { "crt" })
     }
 
-    pub fn is_signed_by_etcd_ca(self) -> bool {
+    pub(crate) fn is_signed_by_etcd_ca(self) -> bool {
         self.stem.contains("etcd")
     }
 
     /// Returns whether the certificate is valid for a server at the machine's addresses.
-    pub fn is_server_certificate(self) -> bool {
+    pub(crate) fn is_server_certificate(self) -> bool {
         self.stem.ends_with("/server") || self.stem.ends_with("/peer")
     }
 }

@@ -14,7 +14,7 @@ pub(crate) const EMPTY_STORE_HASH: u32 = 1_084_519_789;
 
 impl Printer {
     /// Prints a response from `endpoint`, or collects it if the command prints all results at the end.
-    pub fn print_response(
+    pub(crate) fn print_response(
         &mut self,
         endpoint: &str,
         reply: &CallResponse,
@@ -96,7 +96,7 @@ impl Printer {
     }
 
     /// Prints a response from the key-value store.
-    pub fn print_kv_response(
+    pub(crate) fn print_kv_response(
         &mut self,
         header: &Header,
         body: &ResponseBody,

@@ -302,13 +302,13 @@ const fn beta(name: &'static str, flag: Option<&'static str>) -> FeatureGate {
 }
 
 impl Release {
-    pub fn of(version: EtcdVersion) -> &'static Release {
+    pub(crate) fn of(version: EtcdVersion) -> &'static Release {
         let found = RELEASES.iter().find(|release| release.version == version);
         found.expect("every version has a column in the table")
     }
 
     /// Returns whether this release has a command or flag that some release has, such as `etcdutl hashkv`.
-    pub fn has_command_or_flag(&self, item: &str) -> bool {
+    pub(crate) fn has_command_or_flag(&self, item: &str) -> bool {
         let mut later = RELEASES.iter().filter(|other| other.version > self.version);
         let is_added_later = later.any(|later| later.added.contains(&item));
         !is_added_later && self.removals().all(|(removed, _)| *removed != item)
@@ -316,7 +316,7 @@ impl Release {
 
     /// Returns advice on what to use in place of a command or flag that this release no longer has.
     /// `is_kubernetes` is whether the cluster stores the state of Kubernetes, whose restore needs more flags.
-    pub fn removal_hint(&self, item: &str, is_kubernetes: bool) -> Option<String> {
+    pub(crate) fn removal_hint(&self, item: &str, is_kubernetes: bool) -> Option<String> {
         let (_, replacement) = self.removals().find(|(removed, _)| *removed == item)?;
         let (version, replacement) = (self.version, (*replacement)?);
         let (flags, reason) = if is_kubernetes && item == "etcdctl snapshot restore" {

@@ -26,7 +26,7 @@ pub(super) struct ResponseWriter {
 
 impl ResponseWriter {
     /// Creates a writer. `hex` is the value of `--hex`.
-    pub fn new(release: &Release, hex: bool) -> ResponseWriter {
+    pub(crate) fn new(release: &Release, hex: bool) -> ResponseWriter {
         ResponseWriter {
             has_hex_ids: hex && release.fields_have_hex_ids,
             omits_zero_revision: release.fields_omit_zero_revision,
@@ -35,7 +35,7 @@ impl ResponseWriter {
     }
 
     /// Returns the finished response in the given format, ending with a newline.
-    pub fn finish(self, format: Format) -> String {
+    pub(crate) fn finish(self, format: Format) -> String {
         match format {
             Format::Json => to_go_json(&self.json_object.into()) + "\n",
             _ => self.fields_text,
@@ -43,14 +43,14 @@ impl ResponseWriter {
     }
 
     /// Writes a value. Like Go's `omitempty`, the JSON omits it if it is zero, false or empty.
-    pub fn field(&mut self, json: &str, field: &str, value: impl Into<Value>) {
+    pub(crate) fn field(&mut self, json: &str, field: &str, value: impl Into<Value>) {
         let value = value.into();
         let json = if is_empty(&value) { "" } else { json };
         self.force_field(json, field, value);
     }
 
     /// Writes a value, and includes it in the JSON even if it is zero, false or empty.
-    pub fn force_field(&mut self, json: &str, field: &str, value: impl Into<Value>) {
+    pub(crate) fn force_field(&mut self, json: &str, field: &str, value: impl Into<Value>) {
         let value = value.into();
         match &value {
             Value::String(text) => self.quoted_field(field, text.as_bytes()),
@@ -62,7 +62,7 @@ impl ResponseWriter {
     }
 
     /// Writes a member or cluster ID. The JSON omits it if it is 0.
-    pub fn id_field(&mut self, json: &str, field: &str, id: u64) {
+    pub(crate) fn id_field(&mut self, json: &str, field: &str, id: u64) {
         self.field(json, "", id);
         let text = if self.has_hex_ids {
             format!("{id:x}")
@@ -73,7 +73,7 @@ impl ResponseWriter {
     }
 
     /// Writes a lease ID, and includes it in the JSON even if it is 0.
-    pub fn lease_field(&mut self, json: &str, field: &str, id: LeaseId) {
+    pub(crate) fn lease_field(&mut self, json: &str, field: &str, id: LeaseId) {
         self.force_field(json, "", id.0);
         let text = if self.has_hex_ids {
             id.to_string()
@@ -84,7 +84,7 @@ impl ResponseWriter {
     }
 
     /// Writes a byte string: Base64-encoded in `json`, and quoted in `fields`.
-    pub fn bytes_field(&mut self, json: &str, field: &str, bytes: &[u8]) {
+    pub(crate) fn bytes_field(&mut self, json: &str, field: &str, bytes: &[u8]) {
         self.quoted_field(field, bytes);
         self.field(json, "", Base64::encode_string(bytes));
     }
@@ -100,13 +100,13 @@ impl ResponseWriter {
     }
 
     /// Writes a raw line to the `fields` format only.
-    pub fn push_raw_line(&mut self, text: &str) {
+    pub(crate) fn push_raw_line(&mut self, text: &str) {
         self.fields_text.push_str(text);
         self.fields_text.push('\n');
     }
 
     /// Writes a nested JSON object with the values that `fill` writes. The `fields` format has no nesting.
-    pub fn object(&mut self, name: &str, fill: impl FnOnce(&mut ResponseWriter)) {
+    pub(crate) fn object(&mut self, name: &str, fill: impl FnOnce(&mut ResponseWriter)) {
         let outer = std::mem::take(&mut self.json_object);
         fill(self);
         let object = std::mem::replace(&mut self.json_object, outer);
@@ -114,7 +114,12 @@ impl ResponseWriter {
     }
 
     /// Writes an array with one object per item. The JSON omits an empty array.
-    pub fn list<T>(&mut self, name: &str, items: &[T], fill: impl Fn(&mut ResponseWriter, &T)) {
+    pub(crate) fn list<T>(
+        &mut self,
+        name: &str,
+        items: &[T],
+        fill: impl Fn(&mut ResponseWriter, &T),
+    ) {
         let outer = std::mem::take(&mut self.json_object);
         let mut objects = Vec::new();
         for item in items {
@@ -125,7 +130,7 @@ impl ResponseWriter {
         self.field(name, "", objects);
     }
 
-    pub fn flat_header(&mut self, header: &Header) {
+    pub(crate) fn flat_header(&mut self, header: &Header) {
         self.id_field("cluster_id", "ClusterID", header.cluster_id);
         self.id_field("member_id", "MemberID", header.member_id);
         if header.revision > 0 || !self.omits_zero_revision {
@@ -135,12 +140,12 @@ impl ResponseWriter {
     }
 
     /// Writes the response header, nested under `"header"` in the JSON.
-    pub fn header(&mut self, header: &Header) {
+    pub(crate) fn header(&mut self, header: &Header) {
         self.object("header", |writer| writer.flat_header(header));
     }
 
     /// Writes a key-value pair and its metadata. `prefix` is prepended to the names in the `fields` format.
-    pub fn key_value(&mut self, prefix: &'static str, kv: &KeyValue) {
+    pub(crate) fn key_value(&mut self, prefix: &'static str, kv: &KeyValue) {
         self.field_name_prefix = prefix;
         self.bytes_field("key", "Key", &kv.key);
         self.field("create_revision", "CreateRevision", kv.create_revision.0);

@@ -32,7 +32,7 @@ impl OptionSpec {
 
     /// Parses like [`OptionSpec::parse`], and also accepts the short options in `optional`, whose value is optional and
     /// must be attached (`-i`, `-i.bak`).
-    pub fn parse_with_optional_values<'a>(
+    pub(crate) fn parse_with_optional_values<'a>(
         &self,
         utility: &str,
         args: &'a [String],

@@ -22,7 +22,7 @@ pub(super) struct ClusterFilter {
 
 impl ClusterFilter {
     /// Creates a filter that selects only the cluster with this ID.
-    pub fn for_cluster(cluster: u64) -> ClusterFilter {
+    pub(crate) fn for_cluster(cluster: u64) -> ClusterFilter {
         ClusterFilter {
             checked_cluster_id: Some(cluster),
             ..ClusterFilter::default()
@@ -30,7 +30,7 @@ impl ClusterFilter {
     }
 
     /// Returns whether this filter selects the cluster that the run started with.
-    pub fn is_original_cluster(&self) -> bool {
+    pub(crate) fn is_original_cluster(&self) -> bool {
         self.checked_cluster_id.is_none()
     }
 
@@ -39,7 +39,7 @@ impl ClusterFilter {
     ///
     /// A new cluster needs its own checker if it runs alongside the cluster that the run started with. If it replaces
     /// that cluster instead, it shares the existing checker.
-    pub fn detect_new_cluster(&mut self, id: NodeId, world: &World) -> Option<u64> {
+    pub(crate) fn detect_new_cluster(&mut self, id: NodeId, world: &World) -> Option<u64> {
         let member = world.member(id)?;
         let cluster = member.data_dir_owner().cluster;
         let is_original = |cluster| cluster == CLUSTER_ID || self.successor_ids.contains(&cluster);
@@ -63,7 +63,7 @@ impl ClusterFilter {
     /// Returns whether member `id` belongs to the selected cluster. Also returns `true` if the world has no such
     /// member.
     #[inline]
-    pub fn contains_or_missing(&self, id: NodeId, world: &World) -> bool {
+    pub(crate) fn contains_or_missing(&self, id: NodeId, world: &World) -> bool {
         // Nearly all runs have one cluster.
         let is_only = self.checked_cluster_id.is_none() && self.coexisting_ids.is_empty();
         is_only
@@ -74,7 +74,7 @@ impl ClusterFilter {
 
     /// Returns whether `member` belongs to the selected cluster.
     #[inline]
-    pub fn contains_member(&self, member: &Member) -> bool {
+    pub(crate) fn contains_member(&self, member: &Member) -> bool {
         match self.checked_cluster_id {
             Some(checked) => member.data_dir_owner().cluster == checked,
             None => {

@@ -14,7 +14,7 @@ pub(super) struct ElectionSafetyChecker {
 impl ElectionSafetyChecker {
     /// Records that `member` acts as the leader of `term`, and reports a violation if the term already had a different
     /// leader.
-    pub fn check_leader(&mut self, report: &mut Report, member: NodeId, term: Term) {
+    pub(crate) fn check_leader(&mut self, report: &mut Report, member: NodeId, term: Term) {
         let now = report.now();
         let (first, observed_at) = *self.leaders.get_or_insert(term, (member, now));
         report.check(Property::ElectionSafety, first == member, || {

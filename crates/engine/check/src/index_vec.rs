@@ -12,12 +12,12 @@ pub(super) struct LogIndexVec<T> {
 
 impl<T: Clone + Default> LogIndexVec<T> {
     /// Returns the slot for `index`, or `None` if the vector hasn't grown that far.
-    pub fn get(&self, index: Index) -> Option<&T> {
+    pub(crate) fn get(&self, index: Index) -> Option<&T> {
         self.slots.get(slot_of(index))
     }
 
     /// Returns the slot for `index` mutably, growing the vector with default values if needed.
-    pub fn get_or_default_mut(&mut self, index: Index) -> &mut T {
+    pub(crate) fn get_or_default_mut(&mut self, index: Index) -> &mut T {
         let slot = slot_of(index);
         while self.slots.len() <= slot {
             self.slots.push(T::default());

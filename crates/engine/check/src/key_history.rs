@@ -91,19 +91,19 @@ impl Default for KeyHistory {
 
 impl KeyHistory {
     /// Returns the changes made by `revision`, or `None` if they weren't recorded.
-    pub fn changes_at(&self, revision: u64) -> Option<&RevisionChanges> {
+    pub(crate) fn changes_at(&self, revision: u64) -> Option<&RevisionChanges> {
         self.changes_by_revision.get(Index(revision))?.as_deref()
     }
 
     /// Returns whether the entry at `index` has yet to be replayed into this history.
-    pub fn is_unapplied(&self, index: Index) -> bool {
+    pub(crate) fn is_unapplied(&self, index: Index) -> bool {
         index > self.applied_index
     }
 
     /// Replays the entry at `index` when the first member applies it, and returns whether it created a revision.
     ///
     /// `entry` is `None` if the member has already compacted it. `revision` is the store's revision after the entry.
-    pub fn apply_entry(
+    pub(crate) fn apply_entry(
         &mut self,
         now: StepTime,
         index: Index,
@@ -218,7 +218,11 @@ impl KeyHistory {
     }
 
     /// Returns the keys in `span` and their records as of `revision`, sorted by key.
-    pub fn range_at_revision(&self, span: &Span, revision: u64) -> Vec<(Bytes, RecordDigest)> {
+    pub(crate) fn range_at_revision(
+        &self,
+        span: &Span,
+        revision: u64,
+    ) -> Vec<(Bytes, RecordDigest)> {
         let keys = self.last_change_by_key.iter_from(&span.start);
         let keys = keys.take_while(|(key, _)| span.contains(key));
         let found = keys.filter_map(|(key, last)| {
@@ -234,7 +238,7 @@ impl KeyHistory {
 
     /// Returns the last change that `revision` made to `key`. There can be several, because a transaction may put a key
     /// and then delete it.
-    pub fn key_change_at(&self, key: &[u8], revision: u64) -> Option<&KeyChange> {
+    pub(crate) fn key_change_at(&self, key: &[u8], revision: u64) -> Option<&KeyChange> {
         let changes = self.changes_at(revision)?;
         changes.key_changes.iter().rfind(|change| change.key == key)
     }
@@ -252,7 +256,7 @@ impl RecordDigest {
     }
 
     /// Creates the digest of a key-value pair that a member returned.
-    pub fn from_key_value(kv: &quorum_kv::KeyValue) -> RecordDigest {
+    pub(crate) fn from_key_value(kv: &quorum_kv::KeyValue) -> RecordDigest {
         RecordDigest {
             value_hash: xxh3_64(&kv.value),
             create_revision: kv.create_revision.0,
@@ -266,12 +270,12 @@ impl RecordDigest {
 #[cfg(test)]
 impl KeyHistory {
     /// Simulates a compaction that discards the revisions below `before`.
-    pub fn compact(&mut self, before: u64) {
+    pub(crate) fn compact(&mut self, before: u64) {
         self.compact_revision = before;
     }
     /// Builds a history in which each request is one log entry and creates one revision. The first has index 1 and
     /// creates revision 2, because an empty store is at revision 1.
-    pub fn from_requests(requests: impl IntoIterator<Item = Request>) -> KeyHistory {
+    pub(crate) fn from_requests(requests: impl IntoIterator<Item = Request>) -> KeyHistory {
         let mut history = KeyHistory::default();
         for (index, request) in (1..).zip(requests) {
             let command = Command {

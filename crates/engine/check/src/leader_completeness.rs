@@ -39,19 +39,19 @@ struct ElectedLeader {
 
 impl CommitChecker {
     /// Returns the highest index that any member has marked as committed.
-    pub fn last_committed_index(&self) -> Index {
+    pub(crate) fn last_committed_index(&self) -> Index {
         self.last_committed_index
     }
 
     /// Returns the term of the committed entry at `index`, if known.
-    pub fn term_at(&self, index: Index) -> Option<Term> {
+    pub(crate) fn term_at(&self, index: Index) -> Option<Term> {
         let commit = self.committed_entries.get(index)?.as_ref()?;
         Some(commit.entry_term)
     }
 
     /// Returns which member first marked `index` as committed, and when, for use in a violation. Returns `None` if no
     /// commit of that index was observed.
-    pub fn commit_evidence(&self, index: Index) -> Option<Evidence> {
+    pub(crate) fn commit_evidence(&self, index: Index) -> Option<Evidence> {
         let commit = self.committed_entries.get(index)?.as_ref()?;
         Some(commit.observed_at.to_evidence(commit.observation(index)))
     }
@@ -60,7 +60,7 @@ impl CommitChecker {
     ///
     /// If the index was committed before, both entries must have the same term (State Machine Safety). Otherwise, every
     /// leader of a later term must have been elected with a log that reaches `index` (Leader Completeness).
-    pub fn check_commit(
+    pub(crate) fn check_commit(
         &mut self,
         report: &mut Report,
         member: NodeId,
@@ -118,7 +118,7 @@ impl CommitChecker {
     ///
     /// `log_end` is the end of the leader's log before it appended entries of its own. `term_at` looks up the terms of
     /// its entries after `snapshot_index`.
-    pub fn check_new_leader(
+    pub(crate) fn check_new_leader(
         &mut self,
         report: &mut Report,
         member: NodeId,

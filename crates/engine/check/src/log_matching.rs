@@ -52,7 +52,7 @@ pub(super) struct ObservedLogEnd {
 
 impl LogMatchingChecker {
     /// Checks Log Matching for `entry` in `member`'s log, where the preceding entry has term `prev_term`.
-    pub fn check_entry(
+    pub(crate) fn check_entry(
         &mut self,
         report: &mut Report,
         member: NodeId,

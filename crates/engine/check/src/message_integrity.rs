@@ -23,12 +23,12 @@ pub(super) struct SentMessage {
 
 impl MessageIntegrityChecker {
     /// Records a message as in flight.
-    pub fn on_sent(&mut self, id: FlightId, message: SentMessage) {
+    pub(crate) fn on_sent(&mut self, id: FlightId, message: SentMessage) {
         self.in_flight.insert(id, message);
     }
 
     /// Checks that a delivered or lost message was in flight and is unchanged, then stops tracking it.
-    pub fn on_delivered_or_lost(
+    pub(crate) fn on_delivered_or_lost(
         &mut self,
         report: &mut Report,
         id: FlightId,

@@ -20,17 +20,17 @@ pub(super) struct MonotonicCounter {
 
 impl MonotonicCounter {
     /// Sets the value without checking it, for example after a restart.
-    pub fn reset(&mut self, value: u64, observed_at: StepTime) {
+    pub(crate) fn reset(&mut self, value: u64, observed_at: StepTime) {
         *self = MonotonicCounter { value, observed_at };
     }
 
-    pub fn value(&self) -> u64 {
+    pub(crate) fn value(&self) -> u64 {
         self.value
     }
 
     /// Stores `value`, and reports a Monotonicity violation if it is lower than the previous value.
     #[inline]
-    pub fn check_and_update(
+    pub(crate) fn check_and_update(
         &mut self,
         report: &mut Report,
         member: NodeId,

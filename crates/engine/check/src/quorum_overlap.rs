@@ -45,7 +45,7 @@ impl QuorumOverlapChecker {
     ///
     /// If no member has used `conf` before, first checks that its quorums overlap those of the newest configuration
     /// applied so far.
-    pub fn on_config_applied(
+    pub(crate) fn on_config_applied(
         &mut self,
         report: &mut Report,
         member: NodeId,
@@ -77,7 +77,7 @@ impl QuorumOverlapChecker {
     }
 
     /// Returns the newest configuration, in log order, that any member has applied.
-    pub fn newest_config(&self) -> Option<&ConfState> {
+    pub(crate) fn newest_config(&self) -> Option<&ConfState> {
         self.observed_configs
             .get(self.newest_config.index_in_observed_configs)
             .map(|known| &known.conf)
@@ -85,7 +85,7 @@ impl QuorumOverlapChecker {
 
     /// Checks that the quorums of `conf` overlap those of the newest configuration that any member has applied. Called
     /// when `member` wins an election or commits an entry while using `conf`.
-    pub fn on_quorum_decision(&self, report: &mut Report, member: NodeId, conf: &ConfState) {
+    pub(crate) fn on_quorum_decision(&self, report: &mut Report, member: NodeId, conf: &ConfState) {
         self.check_overlap(report, member, conf);
     }
 

@@ -66,7 +66,7 @@ struct MonotonicReadBound {
 
 impl ReadAtomicityChecker {
     /// Records that `member` has started, which allows its serializable reads to return older revisions than before.
-    pub fn on_member_started(&mut self, member: NodeId) {
+    pub(crate) fn on_member_started(&mut self, member: NodeId) {
         let process = self
             .member_processes
             .get_or_insert(member, MemberProcess::default());
@@ -78,7 +78,7 @@ impl ReadAtomicityChecker {
     ///
     /// That checker covers linearizable reads of the current revision that use no filter or custom sort order. It can't
     /// see lease expiries, so it covers no read fully once any key has had a lease.
-    pub fn on_invoke(
+    pub(crate) fn on_invoke(
         &mut self,
         history: &KeyHistory,
         operation: OperationId,
@@ -111,7 +111,7 @@ impl ReadAtomicityChecker {
     /// no older than those of the member's earlier serializable reads. Ignores reads that `on_invoke` skipped.
     ///
     /// `result` holds the header revision and the response, or is `None` if the read failed.
-    pub fn on_return(
+    pub(crate) fn on_return(
         &mut self,
         report: &mut Report,
         history: &KeyHistory,

@@ -34,7 +34,7 @@ impl ObservedRevision {
     ///
     /// `before` is the highest revision seen before the request was sent, and the response's revision must be at least
     /// that. `newest` is the highest revision seen so far, and is updated if this one is higher.
-    pub fn check_not_stale(
+    pub(crate) fn check_not_stale(
         self,
         report: &mut Report,
         property: Property,
@@ -64,18 +64,23 @@ impl ObservedRevision {
 
 impl FreshnessChecker {
     /// Records the lowest revision that the response to a newly invoked operation may have.
-    pub fn on_invoke(&mut self, operation: OperationId) {
+    pub(crate) fn on_invoke(&mut self, operation: OperationId) {
         self.pending_min_revisions
             .get_or_insert(operation, self.highest_observed);
     }
 
     /// Stops tracking an operation that failed without a response.
-    pub fn on_failure(&mut self, operation: OperationId) {
+    pub(crate) fn on_failure(&mut self, operation: OperationId) {
         self.pending_min_revisions.remove(&operation);
     }
 
     /// Checks that a response's revision is at least the highest one seen before its operation was invoked.
-    pub fn on_response(&mut self, report: &mut Report, operation: OperationId, revision: Revision) {
+    pub(crate) fn on_response(
+        &mut self,
+        report: &mut Report,
+        operation: OperationId,
+        revision: Revision,
+    ) {
         let Some(min_revision) = self.pending_min_revisions.remove(&operation) else {
             return;
         };

@@ -35,7 +35,7 @@ pub(super) struct StepTime {
 
 impl StepTime {
     /// Returns `observation` together with this step and time, as [`Evidence`] for a violation.
-    pub fn to_evidence(self, observation: Observation) -> Evidence {
+    pub(crate) fn to_evidence(self, observation: Observation) -> Evidence {
         Evidence {
             step: self.step,
             time: self.time,
@@ -61,12 +61,12 @@ pub(super) struct Report {
 
 impl Report {
     /// Sets the step and time that subsequent checks are attributed to.
-    pub fn begin_step(&mut self, now: StepTime) {
+    pub(crate) fn begin_step(&mut self, now: StepTime) {
         self.now = now;
     }
 
     /// Returns the step being checked, and its time.
-    pub fn now(&self) -> StepTime {
+    pub(crate) fn now(&self) -> StepTime {
         self.now
     }
 
@@ -76,14 +76,14 @@ impl Report {
     ///
     /// If `recovery` is `None`, they name no cause. That lets a run recorded with an older version of the simulator
     /// replay with the same violations (see `Behaviour::attributes_data_loss_to_restore`).
-    pub fn on_disaster_recovery(&mut self, recovery: Option<RecoveryMethod>) {
+    pub(crate) fn on_disaster_recovery(&mut self, recovery: Option<RecoveryMethod>) {
         self.after_disaster_recovery = true;
         self.recovery_method = recovery;
     }
 
     /// Returns whether checks of `property` still count.
     #[inline]
-    pub fn is_checking(&self, property: Property) -> bool {
+    pub(crate) fn is_checking(&self, property: Property) -> bool {
         !self.after_disaster_recovery || is_client_visible(property)
     }
 
@@ -92,7 +92,7 @@ impl Report {
     /// `contradiction` is called only to report a violation. It returns the earlier evidence and the observation from
     /// this step that contradicts it.
     #[inline]
-    pub fn check(
+    pub(crate) fn check(
         &mut self,
         property: Property,
         holds: bool,
@@ -117,7 +117,7 @@ impl Report {
 
     /// Counts one check of `property`, without recording a violation.
     #[inline]
-    pub fn record_check(&mut self, property: Property) {
+    pub(crate) fn record_check(&mut self, property: Property) {
         self.counts[property as usize].checked += u64::from(self.is_checking(property));
     }
 
@@ -136,12 +136,12 @@ impl Report {
         count.violated <= MAX_REPORTS_PER_PROPERTY
     }
 
-    pub fn count(&self, property: Property) -> Count {
+    pub(crate) fn count(&self, property: Property) -> Count {
         self.counts[property as usize]
     }
 
     /// Removes and returns the violations recorded since the last call.
-    pub fn take_violations(&mut self) -> Vec<Violation> {
+    pub(crate) fn take_violations(&mut self) -> Vec<Violation> {
         std::mem::take(&mut self.violations)
     }
 }
@@ -160,7 +160,7 @@ fn is_client_visible(property: Property) -> bool {
 #[cfg(test)]
 impl Report {
     /// Begins step number `step` in a test. For simplicity, the step's simulated time is `step` milliseconds.
-    pub fn begin_test_step(&mut self, step: u64) -> &mut Report {
+    pub(crate) fn begin_test_step(&mut self, step: u64) -> &mut Report {
         self.begin_step(StepTime {
             step,
             time: SimTime(step * 1000),
@@ -169,7 +169,7 @@ impl Report {
     }
 
     /// Removes the recorded violations and returns the property of each.
-    pub fn take_violated_properties(&mut self) -> Vec<Property> {
+    pub(crate) fn take_violated_properties(&mut self) -> Vec<Property> {
         self.take_violations()
             .into_iter()
             .map(|violation| violation.property)

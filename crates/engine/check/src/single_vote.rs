@@ -16,7 +16,7 @@ pub(super) struct SingleVoteChecker {
 impl SingleVoteChecker {
     /// Records that `member` voted for `candidate` in `term`, and reports a violation if it already voted for another
     /// candidate.
-    pub fn check_vote(
+    pub(crate) fn check_vote(
         &mut self,
         report: &mut Report,
         member: NodeId,

@@ -55,7 +55,7 @@ pub(super) fn extend_prefix_hash(prefix_hash: u64, term: Term, digest: u64) -> u
 
 impl ApplyChecker {
     /// Returns the hash of all applied entries up to `index`, or 0 if no member has applied that index.
-    pub fn prefix_hash_at(&self, index: Index) -> u64 {
+    pub(crate) fn prefix_hash_at(&self, index: Index) -> u64 {
         let first = self.first_applied.get(index).and_then(Option::as_ref);
         first.map_or(0, |first| first.prefix_hash)
     }
@@ -64,7 +64,7 @@ impl ApplyChecker {
     /// the first member to apply that index.
     ///
     /// Returns an [`Observation::Applied`] for `member`, which other checks can cite in a violation.
-    pub fn check_applied_entry(
+    pub(crate) fn check_applied_entry(
         &mut self,
         report: &mut Report,
         member: NodeId,
@@ -92,7 +92,12 @@ impl ApplyChecker {
     }
 
     /// Checks that `member`'s snapshot equals the first snapshot seen at the same index.
-    pub fn check_snapshot(&mut self, report: &mut Report, member: NodeId, snapshot: &Snapshot) {
+    pub(crate) fn check_snapshot(
+        &mut self,
+        report: &mut Report,
+        member: NodeId,
+        snapshot: &Snapshot,
+    ) {
         let conf = postcard::to_vec(&snapshot.conf).expect("a configuration is serializable");
         let current = SnapshotDigest {
             term: snapshot.term,

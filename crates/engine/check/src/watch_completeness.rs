@@ -55,7 +55,7 @@ struct WatchStream {
 impl WatchChecker {
     /// Starts tracking a new watch. A client that reconnects reuses its `rpc_id`, in which case the new stream is
     /// attached to the existing watch.
-    pub fn on_stream_opened(
+    pub(crate) fn on_stream_opened(
         &mut self,
         report: &Report,
         operation: OperationId,
@@ -85,7 +85,7 @@ impl WatchChecker {
 
     /// Detaches a closed stream from its watch, which may resume on another stream. If the final `response` cancels the
     /// watch because of a compaction, checks that the watch needed a compacted revision.
-    pub fn on_stream_closed(
+    pub(crate) fn on_stream_closed(
         &mut self,
         report: &mut Report,
         history: &KeyHistory,
@@ -109,7 +109,7 @@ impl WatchChecker {
     }
 
     /// Stops tracking the watches of a client process that has exited.
-    pub fn on_process_exit(&mut self, process: ProcessId) {
+    pub(crate) fn on_process_exit(&mut self, process: ProcessId) {
         self.active_watches
             .retain(|watch| watch.rpc_id.run != process);
     }
@@ -118,7 +118,7 @@ impl WatchChecker {
     ///
     /// `number` is the response's sequence number on the stream. Duplicate and out-of-order responses are ignored,
     /// because the client ignores them too.
-    pub fn on_stream_message(
+    pub(crate) fn on_stream_message(
         &mut self,
         report: &mut Report,
         history: &KeyHistory,
@@ -165,7 +165,7 @@ impl WatchChecker {
 
     /// Checks that `response`, which `process` has just printed, equals the oldest watch response that the process has
     /// received but not yet printed.
-    pub fn check_printed_response(
+    pub(crate) fn check_printed_response(
         &mut self,
         report: &mut Report,
         process: ProcessId,
@@ -190,7 +190,7 @@ impl WatchChecker {
     }
 
     /// Reports a violation for each response that an `etcdctl watch` process received in this step but didn't print.
-    pub fn report_unprinted_responses(&mut self, report: &mut Report) {
+    pub(crate) fn report_unprinted_responses(&mut self, report: &mut Report) {
         if self.unprinted_responses.is_empty() {
             return;
         }
@@ -209,7 +209,7 @@ impl WatchChecker {
 
     /// Returns the number of watches that have yet to receive a change that `history` records for their keys. A watch
     /// counts only after a member has confirmed its creation.
-    pub fn lagging_count(&self, history: &KeyHistory) -> usize {
+    pub(crate) fn lagging_count(&self, history: &KeyHistory) -> usize {
         let behind = self.active_watches.iter().filter(|watch| {
             let next = watch.next_revision.unwrap_or(u64::MAX);
             (next..=history.current_revision)

@@ -122,11 +122,11 @@ impl OperationId {
 }
 
 impl ConfChangeContext {
-    pub fn encode(self) -> Bytes {
+    pub(crate) fn encode(self) -> Bytes {
         encode_owned(self).into()
     }
 
-    pub fn decode(data: &[u8]) -> Option<ConfChangeContext> {
+    pub(crate) fn decode(data: &[u8]) -> Option<ConfChangeContext> {
         decode(data).ok()
     }
 }

@@ -33,7 +33,7 @@ impl fmt::Debug for CommandCache {
 
 impl CommandCache {
     /// Returns the decoded command of the log entry at `index`, or `None` if `data` is not a valid command.
-    pub fn get_or_decode(&mut self, index: Index, data: &Bytes) -> Option<Arc<Command>> {
+    pub(crate) fn get_or_decode(&mut self, index: Index, data: &Bytes) -> Option<Arc<Command>> {
         if self.slots.is_empty() {
             self.slots.resize(CAPACITY, None);
         }

@@ -44,22 +44,22 @@ pub(super) fn is_safe_retry(error: ClientError, repeatable: bool) -> bool {
 pub(super) struct AttemptCounter(u32);
 
 impl AttemptCounter {
-    pub fn increment(&mut self) {
+    pub(crate) fn increment(&mut self) {
         self.0 += 1;
     }
 
-    pub fn count(self) -> u64 {
+    pub(crate) fn count(self) -> u64 {
         self.0.into()
     }
 
     /// Returns whether another attempt is allowed.
-    pub fn can_retry(self) -> bool {
+    pub(crate) fn can_retry(self) -> bool {
         self.0 < MAX_ATTEMPTS
     }
 
     /// Returns the backoff before the next attempt, in microseconds, or `None` to try the next member immediately. A
     /// client backs off each time it has tried a majority of the `members`: with 5 members, after every third attempt.
-    pub fn backoff_us(self, members: usize) -> Option<u64> {
+    pub(crate) fn backoff_us(self, members: usize) -> Option<u64> {
         let quorum = members as u32 / 2 + 1;
         self.0.is_multiple_of(quorum).then_some(BACKOFF_US)
     }
@@ -76,13 +76,13 @@ pub(super) fn round_robin_indexes(start: u64, count: usize) -> impl Iterator<Ite
 pub(super) struct DialFailures(u32);
 
 impl DialFailures {
-    pub fn increment(&mut self) {
+    pub(crate) fn increment(&mut self) {
         self.0 += 1;
     }
 
     /// Returns the delay before reconnecting, in microseconds. It grows exponentially with the number of earlier
     /// failures, so call this before counting the latest failure.
-    pub fn redial_delay_us(self) -> u64 {
+    pub(crate) fn redial_delay_us(self) -> u64 {
         let mut wait = REDIAL_BASE_US;
         for _ in 0..self.0.min(16) {
             wait = (wait * 8 / 5).min(REDIAL_MAX_US);
@@ -108,7 +108,7 @@ pub(super) struct Balancer(Vec<UnreachableMember>);
 impl Balancer {
     /// Picks the first reachable member in round-robin order, starting at `members[turn % members.len()]`. If no member
     /// is reachable, picks the one at that starting position.
-    pub fn pick_member(&self, members: &[NodeId], turn: u64, now: SimTime) -> NodeId {
+    pub(crate) fn pick_member(&self, members: &[NodeId], turn: u64, now: SimTime) -> NodeId {
         let is_unreachable = |id: &NodeId| {
             self.0
                 .iter()
@@ -123,7 +123,7 @@ impl Balancer {
     }
 
     /// Records a failed connection to `member`, and starts its reconnection delay.
-    pub fn mark_unreachable(&mut self, member: NodeId, now: SimTime) {
+    pub(crate) fn mark_unreachable(&mut self, member: NodeId, now: SimTime) {
         let index = self
             .0
             .iter()
@@ -145,7 +145,7 @@ impl Balancer {
     }
 
     /// Records a response from `member`, which resets its reconnection delay.
-    pub fn mark_reachable(&mut self, member: NodeId) {
+    pub(crate) fn mark_reachable(&mut self, member: NodeId) {
         self.0.retain(|unreachable| unreachable.member != member);
     }
 }

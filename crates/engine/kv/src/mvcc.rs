@@ -55,22 +55,22 @@ impl Eq for Mvcc {}
 
 impl Mvcc {
     /// Returns the total number of versions of all keys, including tombstones.
-    pub fn version_count(&self) -> usize {
+    pub(crate) fn version_count(&self) -> usize {
         self.change_log.len()
     }
 
     /// Returns the current version of `key`, or `None` if the key does not exist.
-    pub fn get(&self, key: &[u8]) -> Option<&KeyVersion> {
+    pub(crate) fn get(&self, key: &[u8]) -> Option<&KeyVersion> {
         unless_tombstone(self.key_index.get(key)?.last())
     }
 
     /// Returns the version of `key` as of `revision`, or `None` if the key did not exist then.
-    pub fn get_at(&self, key: &[u8], revision: u64) -> Option<&KeyVersion> {
+    pub(crate) fn get_at(&self, key: &[u8], revision: u64) -> Option<&KeyVersion> {
         live_version_at(self.key_index.get(key)?, revision)
     }
 
     /// Returns the current version of every existing key, in key order.
-    pub fn iter(&self) -> impl Iterator<Item = &KeyVersion> {
+    pub(crate) fn iter(&self) -> impl Iterator<Item = &KeyVersion> {
         // Uses `range`, as `for_each_in_range` does, so that the Wasm module needs only one copy of the tree traversal.
         let all = self.key_index.range::<[u8], _>(..);
         all.filter_map(|(_, versions)| unless_tombstone(versions.last()))
@@ -78,7 +78,7 @@ impl Mvcc {
 
     /// Calls `visit` with each key that existed in `range` at `revision`, passing the version that the key had then.
     /// Visits the keys in ascending order.
-    pub fn for_each_in_range<'a>(
+    pub(crate) fn for_each_in_range<'a>(
         &'a self,
         range: &KeyRange,
         revision: u64,
@@ -95,13 +95,13 @@ impl Mvcc {
     }
 
     /// Returns the latest version of every key in the history, in key order. For a deleted key, that is its tombstone.
-    pub fn latest_versions(&self) -> impl Iterator<Item = &KeyVersion> {
+    pub(crate) fn latest_versions(&self) -> impl Iterator<Item = &KeyVersion> {
         let all = self.key_index.range::<[u8], _>(..);
         all.filter_map(|(_, versions)| versions.last())
     }
 
     /// Returns all uncompacted versions of `key`, including tombstones, oldest first.
-    pub fn key_history(&self, key: &[u8]) -> Option<&SharedVec<KeyVersion>> {
+    pub(crate) fn key_history(&self, key: &[u8]) -> Option<&SharedVec<KeyVersion>> {
         self.key_index.get(key)
     }
 
@@ -110,7 +110,7 @@ impl Mvcc {
     ///
     /// # Errors
     /// Returns an error if the revision does not exist yet or has been compacted.
-    pub fn resolve_read_revision(&self, revision: i64) -> Result<u64, KvError> {
+    pub(crate) fn resolve_read_revision(&self, revision: i64) -> Result<u64, KvError> {
         require(revision <= self.revision as i64, KvError::FutureRev)?;
         let read_at = match revision {
             ..=0 => self.revision,
@@ -122,7 +122,7 @@ impl Mvcc {
 
     /// Adds a new version of `key` at `revision`, which becomes the current revision. All writes of one request must
     /// share the same `revision`: the store's revision before the request, plus one.
-    pub fn put(&mut self, revision: u64, key: &Bytes, value: &Bytes, lease: LeaseId) {
+    pub(crate) fn put(&mut self, revision: u64, key: &Bytes, value: &Bytes, lease: LeaseId) {
         let prev = self.get(key);
         let create_revision = prev.map_or(Revision(revision), |kv| kv.create_revision);
         let version = prev.map_or(0, |kv| kv.version) + 1;
@@ -138,7 +138,7 @@ impl Mvcc {
 
     /// Deletes `key`, which must exist, by adding a tombstone at `revision`. All writes of one request must share the
     /// same `revision`: the store's revision before the request, plus one.
-    pub fn delete(&mut self, revision: u64, key: &Bytes) {
+    pub(crate) fn delete(&mut self, revision: u64, key: &Bytes) {
         self.push_version(Arc::new(KeyValue {
             key: key.clone(),
             mod_revision: Revision(revision),
@@ -165,7 +165,7 @@ impl Mvcc {
     ///
     /// # Errors
     /// Returns an error if the revision has already been compacted or does not exist yet.
-    pub fn compact(&mut self, revision: i64) -> Result<(), KvError> {
+    pub(crate) fn compact(&mut self, revision: i64) -> Result<(), KvError> {
         require(revision > self.compact_revision, KvError::Compacted)?;
         require(revision <= self.revision as i64, KvError::FutureRev)?;
         let at = revision as u64;
@@ -191,7 +191,7 @@ impl Mvcc {
     }
 
     /// Increases the revision by `by` and compacts the history before the new revision. Does nothing if `by` is 0.
-    pub fn bump_revision_and_compact(&mut self, by: u64) {
+    pub(crate) fn bump_revision_and_compact(&mut self, by: u64) {
         if by > 0 {
             self.revision += by;
             // Can't fail: the new revision exists and has not been compacted.
@@ -200,7 +200,7 @@ impl Mvcc {
     }
 
     /// Returns all puts and deletes at `revision` or later, oldest first.
-    pub fn changes_from_revision(&self, revision: u64) -> impl Iterator<Item = &KeyVersion> {
+    pub(crate) fn changes_from_revision(&self, revision: u64) -> impl Iterator<Item = &KeyVersion> {
         let before = |version: &KeyVersion| version.mod_revision.0 < revision;
         self.change_log.range(
             self.change_log.partition_point(before),
@@ -212,7 +212,7 @@ impl Mvcc {
     ///
     /// Returns `None` if the history of `earlier` is not a prefix of this history. Comparing the two histories is
     /// cheap, because the parts that clones share in memory are skipped.
-    pub fn changes_since_older_clone(
+    pub(crate) fn changes_since_older_clone(
         &self,
         earlier: &Mvcc,
     ) -> Option<impl Iterator<Item = &KeyVersion>> {
@@ -224,7 +224,7 @@ impl Mvcc {
     }
 
     /// Removes all keys and their history, but keeps `revision` and `compact_revision`.
-    pub fn clear(&mut self) {
+    pub(crate) fn clear(&mut self) {
         *self = Mvcc {
             revision: self.revision,
             compact_revision: self.compact_revision,
@@ -236,7 +236,7 @@ impl Mvcc {
     ///
     /// As in etcd, the hash leaves out deletes made at exactly `compact_revision`. They are still in the history only
     /// so that watches can report them.
-    pub fn hash(&self, revision: i64) -> u32 {
+    pub(crate) fn hash(&self, revision: i64) -> u32 {
         let is_included = |version: &&KeyVersion| {
             let mod_revision = version.mod_revision.0 as i64;
             mod_revision <= revision

@@ -4,7 +4,7 @@ use bytes::Bytes;
 use std::ops::Bound;
 
 /// The lower and upper bound of a key range, in the form that ordered maps accept.
-pub type Bounds<'a> = (Bound<&'a [u8]>, Bound<&'a [u8]>);
+pub(crate) type Bounds<'a> = (Bound<&'a [u8]>, Bound<&'a [u8]>);
 
 /// A single key or a half-open range of keys, `[key, range_end)`, as in etcd's requests.
 #[derive(Clone, PartialEq, Eq, Hash, Debug, Default)]

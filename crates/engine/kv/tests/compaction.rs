@@ -5,7 +5,7 @@ use quorum_kv::{
     CompactionRequest, RangeRequest, Request, RequestOp, Revision, Store, TxnRequest, WatchFilter,
 };
 
-pub fn compact(revision: i64) -> Request {
+pub(crate) fn compact(revision: i64) -> Request {
     Request::Compaction(CompactionRequest {
         revision,
         physical: false,

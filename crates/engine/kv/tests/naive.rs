@@ -10,7 +10,7 @@ use quorum_kv::{
 };
 
 /// All keys that the model-based test uses, in sorted order.
-pub const KEYS: [&str; 6] = ["a", "a\0", "ab", "b", "ba", "c"];
+pub(crate) const KEYS: [&str; 6] = ["a", "a\0", "ab", "b", "ba", "c"];
 
 /// A put or delete of one key. `put` holds the value and lease of a put, and is `None` for a delete.
 #[derive(Clone, Debug)]
@@ -21,7 +21,7 @@ struct Change {
 }
 
 #[derive(Clone, Debug)]
-pub struct NaiveStore {
+pub(crate) struct NaiveStore {
     changes: Vec<Change>,
     revision: i64,
     compact_revision: i64,
@@ -30,7 +30,7 @@ pub struct NaiveStore {
 
 type ApplyResult = Result<Response, KvError>;
 
-pub fn is_in_range(key: &[u8], first: &[u8], end: &[u8]) -> bool {
+pub(crate) fn is_in_range(key: &[u8], first: &[u8], end: &[u8]) -> bool {
     match end {
         [] => key == first,
         [0] => key >= first,
@@ -39,7 +39,7 @@ pub fn is_in_range(key: &[u8], first: &[u8], end: &[u8]) -> bool {
 }
 
 impl NaiveStore {
-    pub fn new() -> NaiveStore {
+    pub(crate) fn new() -> NaiveStore {
         NaiveStore {
             changes: Vec::new(),
             revision: 1,
@@ -48,11 +48,11 @@ impl NaiveStore {
         }
     }
 
-    pub fn revision(&self) -> i64 {
+    pub(crate) fn revision(&self) -> i64 {
         self.revision
     }
 
-    pub fn compact_revision(&self) -> i64 {
+    pub(crate) fn compact_revision(&self) -> i64 {
         self.compact_revision
     }
 
@@ -103,7 +103,7 @@ impl NaiveStore {
         }
     }
 
-    pub fn apply(&mut self, request: &Request) -> ApplyResult {
+    pub(crate) fn apply(&mut self, request: &Request) -> ApplyResult {
         let body = match request {
             Request::Range(range) => ResponseBody::Range(self.range(range)?),
             Request::Put(put) => {
@@ -168,7 +168,7 @@ impl NaiveStore {
         self.leases.iter().any(|lease| lease.id == id)
     }
 
-    pub fn lease_keys(&self, id: LeaseId) -> Vec<Bytes> {
+    pub(crate) fn lease_keys(&self, id: LeaseId) -> Vec<Bytes> {
         let mut keys = self.keys_at(&[0], &[0], self.revision);
         keys.retain(|kv| kv.lease == id);
         keys.into_iter().map(|kv| kv.key).collect()
@@ -374,7 +374,7 @@ impl NaiveStore {
     }
 
     /// Returns the watch events at revision `from` or later, or the compaction revision if `from` is older than that.
-    pub fn watch(&self, filter: &WatchFilter, from: i64) -> Result<Vec<Event>, i64> {
+    pub(crate) fn watch(&self, filter: &WatchFilter, from: i64) -> Result<Vec<Event>, i64> {
         if from < self.compact_revision {
             return Err(self.compact_revision);
         }

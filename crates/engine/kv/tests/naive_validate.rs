@@ -5,7 +5,7 @@ use quorum_kv::{KvError, LeaseId, PutRequest, Request, RequestOp, TxnRequest};
 
 /// Rejects empty keys, puts with conflicting options, and transactions that have too many operations or write a key
 /// twice.
-pub fn validate(request: &Request) -> Result<(), KvError> {
+pub(crate) fn validate(request: &Request) -> Result<(), KvError> {
     match request {
         Request::Range(range) if range.key.is_empty() => Err(KvError::EmptyKey),
         Request::DeleteRange(delete) if delete.key.is_empty() => Err(KvError::EmptyKey),

@@ -6,14 +6,14 @@ use quorum_kv::{
     prefix_end,
 };
 
-pub fn apply_ok(store: &mut Store, request: Request) -> Response {
+pub(crate) fn apply_ok(store: &mut Store, request: Request) -> Response {
     assert_eq!(request.validate(), Ok(()), "{request:?}");
     let result = store.apply(&request);
     result.unwrap_or_else(|error| panic!("{request:?}: {error}"))
 }
 
 /// Asserts that a request is rejected and leaves the store unchanged, and returns the error message.
-pub fn apply_err(store: &mut Store, request: Request) -> String {
+pub(crate) fn apply_err(store: &mut Store, request: Request) -> String {
     let to_message = |error: KvError| error.to_string();
     if let Err(error) = request.validate() {
         return to_message(error);
@@ -26,11 +26,11 @@ pub fn apply_err(store: &mut Store, request: Request) -> String {
     to_message(error)
 }
 
-pub fn put(store: &mut Store, key: &'static str, value: &'static str) -> u64 {
+pub(crate) fn put(store: &mut Store, key: &'static str, value: &'static str) -> u64 {
     apply_ok(store, Request::put(key, value)).revision.0
 }
 
-pub fn put_request(key: &'static str, value: &'static str) -> PutRequest {
+pub(crate) fn put_request(key: &'static str, value: &'static str) -> PutRequest {
     PutRequest {
         key: key.into(),
         value: value.into(),
@@ -38,7 +38,7 @@ pub fn put_request(key: &'static str, value: &'static str) -> PutRequest {
     }
 }
 
-pub fn range(key: &'static str, range_end: &'static str) -> RangeRequest {
+pub(crate) fn range(key: &'static str, range_end: &'static str) -> RangeRequest {
     RangeRequest {
         key: key.into(),
         range_end: range_end.into(),
@@ -46,7 +46,7 @@ pub fn range(key: &'static str, range_end: &'static str) -> RangeRequest {
     }
 }
 
-pub fn prefix(key: &'static str) -> RangeRequest {
+pub(crate) fn prefix(key: &'static str) -> RangeRequest {
     RangeRequest {
         key: key.into(),
         range_end: prefix_end(key.as_bytes()),
@@ -55,11 +55,11 @@ pub fn prefix(key: &'static str) -> RangeRequest {
 }
 
 /// Returns a request for all keys, as sent for `--prefix ""` or `--from-key ""`.
-pub fn all_keys() -> RangeRequest {
+pub(crate) fn all_keys() -> RangeRequest {
     range("\0", "\0")
 }
 
-pub fn read(store: &mut Store, request: RangeRequest) -> RangeResponse {
+pub(crate) fn read(store: &mut Store, request: RangeRequest) -> RangeResponse {
     match apply_ok(store, Request::Range(request)).body {
         ResponseBody::Range(range) => range,
         other => panic!("expected a range response: {other:?}"),
@@ -67,13 +67,13 @@ pub fn read(store: &mut Store, request: RangeRequest) -> RangeResponse {
 }
 
 /// Formats each key-value pair in the response as `key=value`.
-pub fn format_kvs(range: &RangeResponse) -> Vec<String> {
+pub(crate) fn format_kvs(range: &RangeResponse) -> Vec<String> {
     let text = |bytes: &[u8]| String::from_utf8_lossy(bytes).into_owned();
     let pair = |kv: &KeyValue| format!("{}={}", text(&kv.key), text(&kv.value));
     range.kvs.iter().map(pair).collect()
 }
 
-pub fn delete(store: &mut Store, request: DeleteRangeRequest) -> (u64, Vec<String>) {
+pub(crate) fn delete(store: &mut Store, request: DeleteRangeRequest) -> (u64, Vec<String>) {
     match apply_ok(store, Request::DeleteRange(request)).body {
         ResponseBody::DeleteRange(response) => {
             let before = RangeResponse {
@@ -86,7 +86,7 @@ pub fn delete(store: &mut Store, request: DeleteRangeRequest) -> (u64, Vec<Strin
     }
 }
 
-pub fn delete_request(key: &'static str, range_end: &'static str) -> DeleteRangeRequest {
+pub(crate) fn delete_request(key: &'static str, range_end: &'static str) -> DeleteRangeRequest {
     DeleteRangeRequest {
         key: key.into(),
         range_end: range_end.into(),
@@ -94,7 +94,7 @@ pub fn delete_request(key: &'static str, range_end: &'static str) -> DeleteRange
     }
 }
 
-pub fn grant_lease(store: &mut Store, id: i64, ttl: i64) -> LeaseId {
+pub(crate) fn grant_lease(store: &mut Store, id: i64, ttl: i64) -> LeaseId {
     let id = LeaseId(id);
     apply_ok(store, Request::LeaseGrant(LeaseGrantRequest { ttl, id }));
     id
@@ -102,7 +102,12 @@ pub fn grant_lease(store: &mut Store, id: i64, ttl: i64) -> LeaseId {
 
 /// Returns the watch events from revision `from` on, formatted as `PUT key value` or `DELETE key`, followed by any
 /// previous value in brackets.
-pub fn watch_events(store: &Store, keys: RangeRequest, from: i64, prev_kv: bool) -> Vec<String> {
+pub(crate) fn watch_events(
+    store: &Store,
+    keys: RangeRequest,
+    from: i64,
+    prev_kv: bool,
+) -> Vec<String> {
     let filter = WatchFilter {
         range: KeyRange::new(&keys.key, &keys.range_end),
         prev_kv,
@@ -126,7 +131,7 @@ pub fn watch_events(store: &Store, keys: RangeRequest, from: i64, prev_kv: bool)
     batch.events.iter().map(event).collect()
 }
 
-pub fn caller(user: &str, store: &Store) -> Caller {
+pub(crate) fn caller(user: &str, store: &Store) -> Caller {
     Caller {
         user: user.to_owned(),
         revision: store.auth_status().revision,

@@ -74,7 +74,7 @@ impl Log {
     ///
     /// # Errors
     /// Returns a description of the problem if `state` is invalid.
-    pub fn new(state: PersistentState) -> Result<Log, &'static str> {
+    pub(crate) fn new(state: PersistentState) -> Result<Log, &'static str> {
         validate_persistent_state(&state)?;
         let PersistentState {
             hard_state,
@@ -119,53 +119,53 @@ impl Log {
         Ok(log)
     }
 
-    pub fn first_index(&self) -> Index {
+    pub(crate) fn first_index(&self) -> Index {
         self.first_index
     }
 
     /// Shares entry storage with `other` to save memory; see [`PersistentState::share_log`].
-    pub fn share_entries_with(&mut self, other: &PersistentState) {
+    pub(crate) fn share_entries_with(&mut self, other: &PersistentState) {
         if let Some(offset) = other.position_of(self.first_index) {
             self.entries.share_with(&other.entries, offset);
         }
     }
 
-    pub fn last_index(&self) -> Index {
+    pub(crate) fn last_index(&self) -> Index {
         Index(self.first_index.0 + self.entries.len() as u64 - 1)
     }
 
-    pub fn last_term(&self) -> Term {
+    pub(crate) fn last_term(&self) -> Term {
         self.term_at(self.last_index())
             .expect("the last term is always known")
     }
 
     /// Returns the term and index of the last entry, which elections compare (paper §5.4.1).
-    pub fn last_position(&self) -> LogPosition {
+    pub(crate) fn last_position(&self) -> LogPosition {
         LogPosition {
             term: self.last_term(),
             index: self.last_index(),
         }
     }
 
-    pub fn committed(&self) -> Index {
+    pub(crate) fn committed(&self) -> Index {
         self.committed
     }
 
-    pub fn applied(&self) -> Index {
+    pub(crate) fn applied(&self) -> Index {
         self.applied
     }
 
-    pub fn persisted(&self) -> Index {
+    pub(crate) fn persisted(&self) -> Index {
         self.persisted
     }
 
-    pub fn snapshot(&self) -> &Arc<Snapshot> {
+    pub(crate) fn snapshot(&self) -> &Arc<Snapshot> {
         &self.snapshot
     }
 
     /// Returns the entry at `index`, or `None` if it is compacted or beyond the end of the log.
     #[inline]
-    pub fn entry(&self, index: Index) -> Option<&Entry> {
+    pub(crate) fn entry(&self, index: Index) -> Option<&Entry> {
         let position = index.0.checked_sub(self.first_index.0)?;
         self.entries.get(usize::try_from(position).ok()?)
     }
@@ -173,7 +173,7 @@ impl Log {
     /// Returns the term of the entry at `index`, or `None` if the log does not contain it. The term of the last
     /// compacted entry is also available.
     #[inline]
-    pub fn term_at(&self, index: Index) -> Option<Term> {
+    pub(crate) fn term_at(&self, index: Index) -> Option<Term> {
         if index.next() == self.first_index {
             return Some(self.prev_term);
         }
@@ -181,7 +181,10 @@ impl Log {
     }
 
     /// Returns the entries in `range`, skipping indexes that the log does not contain.
-    pub fn range(&self, range: impl RangeBounds<Index>) -> impl Iterator<Item = &Entry> + Clone {
+    pub(crate) fn range(
+        &self,
+        range: impl RangeBounds<Index>,
+    ) -> impl Iterator<Item = &Entry> + Clone {
         let from = match range.start_bound() {
             Bound::Included(from) => from.0,
             Bound::Excluded(from) => from.0.saturating_add(1),
@@ -205,7 +208,7 @@ impl Log {
     /// The result is the last place where this log can match another log that has `term` at `index`. For example, if
     /// this log's terms are `1 1 2 2 4 4` and the other has term 3 at index 6, the result is index 4, term 2. Terms
     /// never decrease, so the other log has no entry of term 4 up to index 6.
-    pub fn find_conflict_by_term(&self, index: Index, term: Term) -> (Index, Term) {
+    pub(crate) fn find_conflict_by_term(&self, index: Index, term: Term) -> (Index, Term) {
         let mut at = index.min(self.last_index());
         loop {
             match self.term_at(at) {
@@ -217,7 +220,7 @@ impl Log {
         }
     }
 
-    pub fn push(&mut self, entry: Entry) {
+    pub(crate) fn push(&mut self, entry: Entry) {
         assert_eq!(
             entry.index,
             self.last_index().next(),
@@ -227,7 +230,7 @@ impl Log {
     }
 
     /// Appends `entries[start..]`, the part of an AppendEntries request that the log is missing.
-    pub fn append_suffix(&mut self, entries: &Arc<[Entry]>, start: usize) {
+    pub(crate) fn append_suffix(&mut self, entries: &Arc<[Entry]>, start: usize) {
         for entry in &entries[start..] {
             self.push(entry.clone());
         }
@@ -237,11 +240,11 @@ impl Log {
     }
 
     /// Caches the entries of an AppendEntries request, so that the next disk write can share them instead of copying.
-    pub fn cache_batch_for_disk_write(&mut self, entries: Arc<[Entry]>) {
+    pub(crate) fn cache_batch_for_disk_write(&mut self, entries: Arc<[Entry]>) {
         self.cached_batch_for_disk_write = Some(entries);
     }
 
-    pub fn truncate_from(&mut self, from: Index) {
+    pub(crate) fn truncate_from(&mut self, from: Index) {
         assert!(from > self.committed, "cannot truncate committed entries");
         self.cached_batch_for_disk_write = None;
         self.entries
@@ -251,7 +254,7 @@ impl Log {
 
     /// Advances the commit index to `index`, and returns whether the update was accepted. A lower index is ignored
     /// unless `rules` allows the commit index to decrease.
-    pub fn commit_to(&mut self, index: Index, rules: Rules) -> bool {
+    pub(crate) fn commit_to(&mut self, index: Index, rules: Rules) -> bool {
         if !rules.may_move_commit(self.committed, index) {
             return false;
         }
@@ -265,7 +268,7 @@ impl Log {
     }
 
     /// Replaces the whole log with a snapshot from the leader.
-    pub fn restore(&mut self, snapshot: Arc<Snapshot>) {
+    pub(crate) fn restore(&mut self, snapshot: Arc<Snapshot>) {
         // The snapshot covers the same committed entries, so the persisted ones still count as durable.
         self.rewind_persisted_to(self.committed.min(snapshot.index));
         self.cached_batch_for_disk_write = None;
@@ -281,7 +284,7 @@ impl Log {
     }
 
     /// Records a snapshot that this member took, and discards the entries that it covers except for the last `tail`.
-    pub fn record_snapshot_and_compact(&mut self, snapshot: Arc<Snapshot>, tail: u64) {
+    pub(crate) fn record_snapshot_and_compact(&mut self, snapshot: Arc<Snapshot>, tail: u64) {
         let keep_from = Index(snapshot.index.0.saturating_sub(tail)).next();
         if keep_from > self.first_index {
             self.prev_term = self
@@ -301,7 +304,7 @@ impl Log {
 
     /// Appends to `list` the committed entries that can be applied now. Later calls do not return the same entries
     /// again.
-    pub fn take_committed(&mut self, rules: Rules, list: &mut Vec<Entry>) {
+    pub(crate) fn take_committed(&mut self, rules: Rules, list: &mut Vec<Entry>) {
         if let Some(until) = self.max_appliable_index(rules) {
             list.extend(self.range(self.applying.next()..=until).cloned());
             self.applying = until;
@@ -309,25 +312,25 @@ impl Log {
     }
 
     /// Returns the last index that can be applied now, or `None` if there is nothing new to apply.
-    pub fn max_appliable_index(&self, rules: Rules) -> Option<Index> {
+    pub(crate) fn max_appliable_index(&self, rules: Rules) -> Option<Index> {
         let until = rules.may_apply_up_to(self.committed, self.persisted);
         (until > self.applying).then_some(until)
     }
 
     /// Records that the application has applied all entries up to `index`. The index is capped at the last entry that
     /// [`Log::take_committed`] has returned.
-    pub fn applied_to(&mut self, index: Index) {
+    pub(crate) fn applied_to(&mut self, index: Index) {
         self.applied = index.min(self.applying).max(self.applied);
     }
 
     /// Returns whether a committed membership change is not applied yet.
-    pub fn has_unapplied_conf_change(&self) -> bool {
+    pub(crate) fn has_unapplied_conf_change(&self) -> bool {
         self.range(self.applied.next()..=self.committed)
             .any(|entry| matches!(entry.payload, Payload::ConfChange(_)))
     }
 
     /// Checks the invariants in the documentation of [`Log`].
-    pub fn assert_invariants(&self) {
+    pub(crate) fn assert_invariants(&self) {
         let last = self.last_index();
         assert!(
             self.first_index <= self.snapshot.index.next(),
@@ -357,19 +360,19 @@ impl Log {
 
 impl Log {
     /// Returns whether any entries or snapshots are waiting for the next disk write.
-    pub fn has_unwritten(&self) -> bool {
+    pub(crate) fn has_unwritten(&self) -> bool {
         self.persisting < self.last_index()
             || self.unwritten_snapshot
             || self.unwritten_compaction.is_some()
     }
 
     /// Returns the sequence number of the newest write that is not durable yet, if any.
-    pub fn last_in_flight_write(&self) -> Option<u64> {
+    pub(crate) fn last_in_flight_write(&self) -> Option<u64> {
         self.in_flight_writes.back().map(|write| write.number)
     }
 
     /// Returns whether the log holds a snapshot from the leader that is not durable yet.
-    pub fn has_pending_snapshot(&self) -> bool {
+    pub(crate) fn has_pending_snapshot(&self) -> bool {
         let oldest = self.in_flight_writes.front();
         self.unwritten_snapshot
             || oldest.is_some_and(|write| write.number <= self.snapshot_write_number)
@@ -380,7 +383,7 @@ impl Log {
     ///
     /// Also advances the applied index to the snapshot's index, because the application receives the snapshot now. That
     /// can be later than the snapshot's arrival, if an earlier disk write had to finish first.
-    pub fn take_snapshot_and_mark_applied(&mut self) -> Option<Arc<Snapshot>> {
+    pub(crate) fn take_snapshot_and_mark_applied(&mut self) -> Option<Arc<Snapshot>> {
         if !std::mem::take(&mut self.unwritten_snapshot) {
             return None;
         }
@@ -389,13 +392,13 @@ impl Log {
     }
 
     /// Removes and returns the compaction that is waiting for a disk write, if any.
-    pub fn take_compaction(&mut self) -> Option<Compaction> {
+    pub(crate) fn take_compaction(&mut self) -> Option<Compaction> {
         self.unwritten_compaction.take()
     }
 
     /// Starts a disk write: marks the unwritten entries as in flight, and returns them with the [`WriteDone`] that
     /// identifies the write. `snapshot` is the index of the leader's snapshot, if the write includes one.
-    pub fn begin_write(
+    pub(crate) fn begin_write(
         &mut self,
         hard_state: HardState,
         snapshot: Option<Index>,
@@ -433,7 +436,7 @@ impl Log {
     }
 
     /// Marks write `number` and all earlier writes as durable. Returns whether the persisted index advanced.
-    pub fn finish_write(&mut self, number: u64) -> bool {
+    pub(crate) fn finish_write(&mut self, number: u64) -> bool {
         let before = self.persisted;
         while let Some(write) = self.in_flight_writes.front().copied() {
             if write.number > number {

@@ -177,7 +177,7 @@ fn joint_config_reports_voters_of_both_halves() {
 
 // Configurations.
 
-pub fn conf(voters: &[u64], outgoing: &[u64], learners: &[u64], next: &[u64]) -> ConfState {
+pub(crate) fn conf(voters: &[u64], outgoing: &[u64], learners: &[u64], next: &[u64]) -> ConfState {
     let ids = |list: &[u64]| list.iter().copied().map(NodeId).collect();
     ConfState {
         voters: ids(voters),
@@ -188,7 +188,10 @@ pub fn conf(voters: &[u64], outgoing: &[u64], learners: &[u64], next: &[u64]) ->
     }
 }
 
-pub fn conf_change_with_steps(steps: &[ConfChangeStep], transition: Transition) -> ConfChange {
+pub(crate) fn conf_change_with_steps(
+    steps: &[ConfChangeStep],
+    transition: Transition,
+) -> ConfChange {
     ConfChange {
         transition,
         changes: steps.to_vec(),

@@ -16,7 +16,7 @@ use std::collections::BTreeMap;
 const RECOVERY_ELECTION_TIMEOUTS: u64 = 30;
 
 /// A randomized test run: a cluster, a random fault injector, and the history that the safety checks need.
-pub struct ChaosRun {
+pub(crate) struct ChaosRun {
     pub cluster: Cluster,
     rng: Pcg32,
     faults: FaultOptions,
@@ -41,7 +41,7 @@ struct CommittedEntry {
 
 /// The kinds of faults and operations that a randomized run may inject.
 #[derive(Clone, Copy)]
-pub struct FaultOptions {
+pub(crate) struct FaultOptions {
     pub crashes: bool,
     pub message_loss: bool,
     pub membership_changes: bool,
@@ -50,7 +50,7 @@ pub struct FaultOptions {
     pub synchronized_clocks: bool,
 }
 
-pub const ALL_FAULTS: FaultOptions = FaultOptions {
+pub(crate) const ALL_FAULTS: FaultOptions = FaultOptions {
     crashes: true,
     message_loss: true,
     membership_changes: true,
@@ -59,7 +59,7 @@ pub const ALL_FAULTS: FaultOptions = FaultOptions {
 };
 
 impl ChaosRun {
-    pub fn new(seed: u64, voters: u64, options: Options, faults: FaultOptions) -> ChaosRun {
+    pub(crate) fn new(seed: u64, voters: u64, options: Options, faults: FaultOptions) -> ChaosRun {
         let mut cluster = Cluster::new(voters, options.clone());
         cluster.auto_sync = false;
         if faults.membership_changes {
@@ -93,7 +93,7 @@ impl ChaosRun {
     }
 
     /// Executes one random action, then checks the safety properties. An error names the violated property.
-    pub fn step(&mut self) -> Result<(), String> {
+    pub(crate) fn step(&mut self) -> Result<(), String> {
         let node_id = self.random_node_id();
         match self.rng.random_range(0..1000) {
             0..400 => {
@@ -310,7 +310,7 @@ impl ChaosRun {
         Ok(())
     }
 
-    pub fn committed_count(&self) -> usize {
+    pub(crate) fn committed_count(&self) -> usize {
         self.committed.len()
     }
 
@@ -403,7 +403,7 @@ fn check_leader_completeness(committed: &[CommittedEntry], node: &Node) -> Resul
 }
 
 /// Runs a randomized test for `steps` steps, stopping with an error at the first safety violation.
-pub fn run(
+pub(crate) fn run(
     seed: u64,
     voters: u64,
     options: Options,

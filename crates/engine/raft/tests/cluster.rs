@@ -6,7 +6,7 @@ use rand_pcg::Pcg32;
 use std::collections::{BTreeMap, BTreeSet, VecDeque};
 
 /// A test cluster member: a node with its disk and state machine.
-pub struct Member {
+pub(crate) struct Member {
     /// `None` while the member is down.
     pub node: Option<Node>,
     pub options: Options,
@@ -21,7 +21,7 @@ pub struct Member {
 }
 
 /// An in-memory cluster: its members and the network between them.
-pub struct Cluster {
+pub(crate) struct Cluster {
     pub members: BTreeMap<NodeId, Member>,
     /// Messages in flight, in the order in which they were sent.
     pub network: VecDeque<Envelope>,
@@ -31,12 +31,12 @@ pub struct Cluster {
     pub auto_sync: bool,
 }
 
-pub fn id(number: u64) -> NodeId {
+pub(crate) fn id(number: u64) -> NodeId {
     NodeId(number)
 }
 
 /// Returns options with etcd's example numbers: an election timeout of 10 ticks and a heartbeat every tick.
-pub fn test_options() -> Options {
+pub(crate) fn test_options() -> Options {
     Options {
         election_timeout: 10,
         election_timeout_max: 20,
@@ -47,7 +47,7 @@ pub fn test_options() -> Options {
 }
 
 /// Returns `test_options` without pre-vote and CheckQuorum, which are not in the Raft paper.
-pub fn paper_options() -> Options {
+pub(crate) fn paper_options() -> Options {
     Options {
         pre_vote: false,
         check_quorum: false,
@@ -56,7 +56,7 @@ pub fn paper_options() -> Options {
 }
 
 impl Member {
-    pub fn new(id: NodeId, options: Options, disk: PersistentState) -> Member {
+    pub(crate) fn new(id: NodeId, options: Options, disk: PersistentState) -> Member {
         let mut member = Member {
             node: None,
             options,
@@ -71,7 +71,7 @@ impl Member {
         member
     }
 
-    pub fn start(&mut self, id: NodeId) {
+    pub(crate) fn start(&mut self, id: NodeId) {
         self.starts += 1;
         let rng = Pcg32::new(id.0 * 1000 + self.starts, id.0);
         let node = Node::new(id, self.options.clone(), self.disk.clone(), rng);
@@ -81,7 +81,7 @@ impl Member {
 }
 
 impl Cluster {
-    pub fn new(voters: u64, options: Options) -> Cluster {
+    pub(crate) fn new(voters: u64, options: Options) -> Cluster {
         let mut cluster = Cluster::empty();
         let ids = (1..=voters).map(NodeId);
         for id in ids.clone() {
@@ -91,7 +91,7 @@ impl Cluster {
         cluster
     }
 
-    pub fn empty() -> Cluster {
+    pub(crate) fn empty() -> Cluster {
         Cluster {
             members: BTreeMap::new(),
             network: VecDeque::new(),
@@ -100,22 +100,22 @@ impl Cluster {
         }
     }
 
-    pub fn add(&mut self, id: NodeId, options: Options, disk: PersistentState) {
+    pub(crate) fn add(&mut self, id: NodeId, options: Options, disk: PersistentState) {
         self.members.insert(id, Member::new(id, options, disk));
     }
 
-    pub fn member(&mut self, number: u64) -> &mut Member {
+    pub(crate) fn member(&mut self, number: u64) -> &mut Member {
         self.members.get_mut(&id(number)).expect("a known member")
     }
 
     /// Returns a member's node. Panics if the member is down.
-    pub fn node(&mut self, number: u64) -> &mut Node {
+    pub(crate) fn node(&mut self, number: u64) -> &mut Node {
         let member = self.member(number);
         member.node.as_mut().expect("a running member")
     }
 
     /// Processes and returns the node's next `Ready`, if any. Its disk write stays pending until [`Cluster::sync_one`].
-    pub fn process_ready(&mut self, id: NodeId) -> Option<Ready> {
+    pub(crate) fn process_ready(&mut self, id: NodeId) -> Option<Ready> {
         let member = self.members.get_mut(&id)?;
         let node = member.node.as_mut()?;
         let has_ready = node.has_ready();
@@ -139,7 +139,7 @@ impl Cluster {
     }
 
     /// Makes the oldest write of this member durable. Returns whether there was one.
-    pub fn sync_one(&mut self, id: NodeId) -> bool {
+    pub(crate) fn sync_one(&mut self, id: NodeId) -> bool {
         let Some(member) = self.members.get_mut(&id) else {
             return false;
         };
@@ -155,7 +155,7 @@ impl Cluster {
     }
 
     /// Delivers the oldest message, or drops it if its link is cut. Returns whether there was a message.
-    pub fn deliver_one(&mut self) -> bool {
+    pub(crate) fn deliver_one(&mut self) -> bool {
         let Some(envelope) = self.network.pop_front() else {
             return false;
         };
@@ -164,7 +164,7 @@ impl Cluster {
     }
 
     /// Delivers a message, or drops it if its link is cut.
-    pub fn deliver(&mut self, envelope: Envelope) {
+    pub(crate) fn deliver(&mut self, envelope: Envelope) {
         if self.cut_links.contains(&(envelope.from, envelope.to)) {
             return;
         }
@@ -176,7 +176,7 @@ impl Cluster {
     }
 
     /// Runs all members and delivers all messages until the cluster is idle.
-    pub fn stabilize(&mut self) {
+    pub(crate) fn stabilize(&mut self) {
         let ids: Vec<NodeId> = self.members.keys().copied().collect();
         for _ in 0..10_000 {
             let mut busy = false;
@@ -199,7 +199,7 @@ impl Cluster {
     }
 
     /// Advances every member's clock one tick at a time, stabilizing the cluster after each.
-    pub fn tick(&mut self, ticks: u64) {
+    pub(crate) fn tick(&mut self, ticks: u64) {
         for _ in 0..ticks {
             for member in self.members.values_mut() {
                 if let Some(node) = &mut member.node {
@@ -211,31 +211,31 @@ impl Cluster {
     }
 
     /// Starts an election on the member and asserts that it wins.
-    pub fn elect(&mut self, number: u64) {
+    pub(crate) fn elect(&mut self, number: u64) {
         self.node(number).campaign();
         self.stabilize();
         assert_eq!(self.node(number).role(), Role::Leader);
     }
 
-    pub fn propose(&mut self, number: u64, data: &'static str) {
+    pub(crate) fn propose(&mut self, number: u64, data: &'static str) {
         let data = Bytes::from_static(data.as_bytes());
         self.node(number).propose(data).expect("a leader");
     }
 
     /// Crashes the member, which loses its unsynced writes.
-    pub fn crash(&mut self, number: u64) {
+    pub(crate) fn crash(&mut self, number: u64) {
         let member = self.member(number);
         member.node = None;
         member.pending_writes.clear();
     }
 
-    pub fn restart(&mut self, number: u64) {
+    pub(crate) fn restart(&mut self, number: u64) {
         self.crash(number);
         self.member(number).start(id(number));
     }
 
     /// Cuts all links between these members and the others.
-    pub fn isolate(&mut self, numbers: &[u64]) {
+    pub(crate) fn isolate(&mut self, numbers: &[u64]) {
         let ids: Vec<NodeId> = self.members.keys().copied().collect();
         for one in &ids {
             for other in &ids {
@@ -246,21 +246,21 @@ impl Cluster {
         }
     }
 
-    pub fn heal(&mut self) {
+    pub(crate) fn heal(&mut self) {
         self.cut_links.clear();
     }
 
     /// Returns the commands that the member has applied.
-    pub fn commands(&mut self, number: u64) -> Vec<String> {
+    pub(crate) fn commands(&mut self, number: u64) -> Vec<String> {
         commands(&self.member(number).applied)
     }
 
     /// Returns the term of each entry in the member's log.
-    pub fn log_terms(&mut self, number: u64) -> Vec<u64> {
+    pub(crate) fn log_terms(&mut self, number: u64) -> Vec<u64> {
         self.node(number).entries(..).map(|e| e.term.0).collect()
     }
 
-    pub fn leader(&self) -> Option<NodeId> {
+    pub(crate) fn leader(&self) -> Option<NodeId> {
         let leads = |(_, member): &(&NodeId, &Member)| {
             (member.node.as_ref()).is_some_and(|node| node.role() == Role::Leader)
         };
@@ -271,7 +271,7 @@ impl Cluster {
 }
 
 /// Returns the commands in `entries` as strings, skipping other kinds of entries.
-pub fn commands(entries: &[Entry]) -> Vec<String> {
+pub(crate) fn commands(entries: &[Entry]) -> Vec<String> {
     let data = entries.iter().filter_map(|entry| match &entry.payload {
         Payload::Command(data) => Some(String::from_utf8_lossy(data).into_owned()),
         _ => None,

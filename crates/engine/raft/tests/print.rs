@@ -4,7 +4,7 @@
 
 use quorum_raft::*;
 
-pub fn entry(entry: &Entry) -> String {
+pub(crate) fn entry(entry: &Entry) -> String {
     let what = match &entry.payload {
         Payload::Noop => "noop".to_string(),
         Payload::Command(data) => String::from_utf8_lossy(data).into_owned(),
@@ -13,12 +13,12 @@ pub fn entry(entry: &Entry) -> String {
     format!("{}@{} {what}", entry.index, entry.term)
 }
 
-pub fn entries(entries: &[Entry]) -> String {
+pub(crate) fn entries(entries: &[Entry]) -> String {
     let list: Vec<String> = entries.iter().map(entry).collect();
     format!("[{}]", list.join(", "))
 }
 
-pub fn conf_change(change: &ConfChange) -> String {
+pub(crate) fn conf_change(change: &ConfChange) -> String {
     if change.is_leave() {
         return "leave-joint".into();
     }
@@ -41,7 +41,7 @@ fn ids(ids: &[NodeId]) -> String {
     format!("({})", list.join(" "))
 }
 
-pub fn conf(conf: &ConfState) -> String {
+pub(crate) fn conf(conf: &ConfState) -> String {
     let mut text = format!("voters={}", ids(&conf.voters));
     for (name, list) in [
         ("outgoing", &conf.voters_outgoing),
@@ -58,7 +58,7 @@ pub fn conf(conf: &ConfState) -> String {
     text
 }
 
-pub fn vote_rejection(reason: &VoteRefusal) -> String {
+pub(crate) fn vote_rejection(reason: &VoteRefusal) -> String {
     match reason {
         VoteRefusal::StaleTerm { current } => format!("its term is over, now is {current}"),
         VoteRefusal::AlreadyVoted { vote } => format!("the vote went to {vote}"),
@@ -87,7 +87,7 @@ fn round(round: &Option<ReadRound>) -> String {
     round.map_or(String::new(), |round| format!(" round={}", round.0))
 }
 
-pub fn envelope(envelope: &Envelope) -> String {
+pub(crate) fn envelope(envelope: &Envelope) -> String {
     let term = envelope.term.map_or("-".into(), |term| term.to_string());
     let what = message(&envelope.message);
     format!("{}→{} t{term} {what}", envelope.from, envelope.to)
@@ -158,7 +158,7 @@ fn vote_kind(pre: bool) -> &'static str {
     if pre { "pre-vote" } else { "vote" }
 }
 
-pub fn event(event: &Event) -> String {
+pub(crate) fn event(event: &Event) -> String {
     match event {
         Event::RoleChanged {
             role,
@@ -227,7 +227,7 @@ pub fn event(event: &Event) -> String {
     }
 }
 
-pub fn write(write: &Write) -> String {
+pub(crate) fn write(write: &Write) -> String {
     let mut parts = Vec::new();
     if let Some(state) = write.hard_state {
         let vote = state.vote.map_or("-".into(), |id| id.to_string());
@@ -252,7 +252,7 @@ pub fn write(write: &Write) -> String {
     format!("writes {}", parts.join(", "))
 }
 
-pub fn state(node: &Node) -> String {
+pub(crate) fn state(node: &Node) -> String {
     let vote = node.vote().map_or("-".into(), |id| id.to_string());
     let leader = node.leader().map_or("-".into(), |id| id.to_string());
     format!(
@@ -268,7 +268,7 @@ pub fn state(node: &Node) -> String {
     )
 }
 
-pub fn progress(id: NodeId, progress: &Progress) -> String {
+pub(crate) fn progress(id: NodeId, progress: &Progress) -> String {
     let state = match &progress.state {
         ProgressState::Probe { waiting: true } => "Probe, waiting".to_string(),
         ProgressState::Probe { waiting: false } => "Probe".to_string(),

@@ -54,10 +54,6 @@ impl<K: Ord, V> SmallMap<K, V> {
         self.items.retain_mut(|(key, value)| keep(key, value));
     }
 
-    pub fn len(&self) -> usize {
-        self.items.len()
-    }
-
     pub fn is_empty(&self) -> bool {
         self.items.is_empty()
     }
@@ -77,17 +73,9 @@ impl<K: Ord, V> SmallMap<K, V> {
         self.items.iter_mut().map(|(key, value)| (&*key, value))
     }
 
-    pub fn keys(&self) -> impl Iterator<Item = &K> {
-        self.items.iter().map(|(key, _)| key)
-    }
-
     /// Returns an iterator over the values in key order.
     pub fn values(&self) -> impl Iterator<Item = &V> {
         self.items.iter().map(|(_, value)| value)
-    }
-
-    pub fn values_mut(&mut self) -> impl Iterator<Item = &mut V> {
-        self.items.iter_mut().map(|(_, value)| value)
     }
 
     fn binary_search(&self, key: &K) -> Result<usize, usize> {
@@ -135,10 +123,10 @@ mod tests {
             );
             assert_eq!(first, same);
             assert!(map.iter_from(&key).eq(tree.range(key..)));
-            assert_eq!(map.len(), tree.len());
+            assert_eq!(map.values().count(), tree.len());
         }
         assert!(!map.is_empty() && map.iter().eq(tree.iter()));
-        assert!(map.keys().eq(tree.keys()) && map.values().eq(tree.values()));
+        assert!(map.values().eq(tree.values()));
         map.retain(|key, value| {
             *value += 1;
             key % 2 == 0
@@ -148,8 +136,7 @@ mod tests {
             key % 2 == 0
         });
         assert!(map.iter_mut().eq(tree.iter_mut()));
-        assert!(map.values_mut().eq(tree.values_mut()));
-        let first = *map.keys().next().unwrap();
+        let first = *tree.keys().next().unwrap();
         *map.get_mut(&first).unwrap() = 7;
         assert_eq!(map[&first], 7);
     }

@@ -18,7 +18,7 @@ pub(super) struct BranchActions {
 
 impl BranchActions {
     /// Returns the actions after `step`, in execution order.
-    pub fn after(&self, step: u64) -> impl Iterator<Item = RecordedAction> + '_ {
+    pub(crate) fn after(&self, step: u64) -> impl Iterator<Item = RecordedAction> + '_ {
         let records = &self.records;
         let first = records.partition_point(|record| record.position.step <= step);
         let later = records.range(first, records.len());
@@ -27,7 +27,7 @@ impl BranchActions {
 
     /// Returns the last step before one branch ends, or executes an action that the other doesn't. Up to there, both
     /// are identical because the simulation is deterministic.
-    pub fn last_common_step(&self, other: &BranchActions) -> u64 {
+    pub(crate) fn last_common_step(&self, other: &BranchActions) -> u64 {
         let (mut own, mut others) = (self.after(0), other.after(0));
         loop {
             let next = [own.next(), others.next()];
@@ -58,7 +58,7 @@ pub(super) enum StoredAction {
 impl ActionRecord {
     /// Reconstructs the full action. A client request is looked up in `operations`, which must list all requests of the
     /// branch.
-    pub fn to_recorded(&self, operations: &Operations) -> RecordedAction {
+    pub(crate) fn to_recorded(&self, operations: &Operations) -> RecordedAction {
         let action = match &self.action {
             StoredAction::Other(action) => (**action).clone(),
             StoredAction::Request(index) => {

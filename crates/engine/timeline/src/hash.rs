@@ -17,12 +17,12 @@ pub fn trace_hash<'a>(trace: impl IntoIterator<Item = &'a TraceEvent>) -> u64 {
 pub(super) struct TraceHasher(Xxh3);
 
 impl TraceHasher {
-    pub fn add(&mut self, event: &TraceEvent) {
+    pub(crate) fn add(&mut self, event: &TraceEvent) {
         let bytes = postcard::to_vec(event).expect("trace events are serializable");
         self.0.update(&bytes);
     }
 
-    pub fn finish(&self) -> u64 {
+    pub(crate) fn finish(&self) -> u64 {
         self.0.digest()
     }
 }

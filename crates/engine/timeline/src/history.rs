@@ -44,7 +44,7 @@ pub(super) enum SeekTarget {
 
 impl SeekTarget {
     /// Returns whether this target is at or after `position`.
-    pub fn is_at_or_after(self, position: Position) -> bool {
+    pub(crate) fn is_at_or_after(self, position: Position) -> bool {
         match self {
             SeekTarget::Step(step) => position.step <= step,
             SeekTarget::Time(time) => position.time <= time,
@@ -53,7 +53,10 @@ impl SeekTarget {
 }
 
 impl BranchHistory {
-    pub fn new(options: WorldOptions, seed: u64) -> Result<BranchHistory, WorldOptionsError> {
+    pub(crate) fn new(
+        options: WorldOptions,
+        seed: u64,
+    ) -> Result<BranchHistory, WorldOptionsError> {
         let (mut tail, mut summary) = (Vec::new(), RunSummary::default());
         let head = RunState::new(options, seed, &mut event_recorder(&mut tail, &mut summary))?;
         summary.finish_step(&head);
@@ -67,31 +70,31 @@ impl BranchHistory {
     }
 
     /// Executes a set-up action. The branch must have no steps yet.
-    pub fn set_up(&mut self, action: Action) {
+    pub(crate) fn set_up(&mut self, action: Action) {
         self.head_state.set_up(action.clone());
         Arc::make_mut(&mut self.segments[0].checkpoint).set_up(action);
     }
 
     /// Returns the run state at the end of the branch.
-    pub fn head_state(&self) -> &RunState {
+    pub(crate) fn head_state(&self) -> &RunState {
         &self.head_state
     }
 
-    pub fn end(&self) -> Position {
+    pub(crate) fn end(&self) -> Position {
         self.head_state.position()
     }
 
-    pub fn summary(&self) -> &RunSummary {
+    pub(crate) fn summary(&self) -> &RunSummary {
         &self.summary
     }
 
     /// Returns the actions starting at `index`, in execution order.
-    pub fn actions_from(&self, index: usize) -> impl Iterator<Item = RecordedAction> + '_ {
+    pub(crate) fn actions_from(&self, index: usize) -> impl Iterator<Item = RecordedAction> + '_ {
         let actions = self.actions.range(index, self.actions.len());
         actions.map(|record| record.to_recorded(&self.head_state.operations))
     }
 
-    pub fn to_actions(&self) -> BranchActions {
+    pub(crate) fn to_actions(&self) -> BranchActions {
         BranchActions {
             records: self.actions.clone(),
             operations: self.head_state.operations.clone(),
@@ -100,7 +103,7 @@ impl BranchHistory {
     }
 
     /// Rebuilds the history of another branch of the same run, from the last checkpoint that both have in common.
-    pub fn replay_other_branch(&self, other: &BranchActions) -> BranchHistory {
+    pub(crate) fn replay_other_branch(&self, other: &BranchActions) -> BranchHistory {
         let common = self.to_actions().last_common_step(other);
         let (state, events) = self.restore_checkpoint(self.segment_at(SeekTarget::Step(common)));
         let mut history = self.truncated_to(state, events);
@@ -124,23 +127,23 @@ impl BranchHistory {
     }
 
     /// Returns the action at `index`, or `None` if the index is out of bounds.
-    pub fn action(&self, index: usize) -> Option<RecordedAction> {
+    pub(crate) fn action(&self, index: usize) -> Option<RecordedAction> {
         let record = self.actions.get(index)?;
         Some(record.to_recorded(&self.head_state.operations))
     }
 
-    pub fn count_actions(&self) -> usize {
+    pub(crate) fn count_actions(&self) -> usize {
         self.actions.len()
     }
 
     /// Returns the number of actions up to and including `step`.
-    pub fn count_actions_until(&self, step: u64) -> usize {
+    pub(crate) fn count_actions_until(&self, step: u64) -> usize {
         self.actions
             .partition_point(|record| record.position.step <= step)
     }
 
     /// Executes an action at the end of the branch and records it.
-    pub fn execute_and_record(&mut self, action: Action) -> Result<(), ActionError> {
+    pub(crate) fn execute_and_record(&mut self, action: Action) -> Result<(), ActionError> {
         let stored_action = match &action {
             Action::Request { .. } => StoredAction::Request(self.head_state.operations.len()),
             other => StoredAction::Other(Arc::new(other.clone())),
@@ -160,7 +163,7 @@ impl BranchHistory {
     }
 
     /// Executes the next simulator event at the end of the branch. Returns `false` if none is scheduled.
-    pub fn step(&mut self) -> bool {
+    pub(crate) fn step(&mut self) -> bool {
         let stepped = self.head_state.step(&mut event_recorder(
             &mut self.tail_events,
             &mut self.summary,
@@ -172,7 +175,7 @@ impl BranchHistory {
 
     /// Extends the branch by executing all events up to `time`, but at most `budget` steps. Returns the number of steps
     /// executed.
-    pub fn advance_to(&mut self, time: SimTime, budget: u64) -> u64 {
+    pub(crate) fn advance_to(&mut self, time: SimTime, budget: u64) -> u64 {
         let mut steps = 0;
         while self
             .head_state
@@ -192,7 +195,7 @@ impl BranchHistory {
 
     /// Advances the clock at the end of the branch to `time` without executing events. Returns `false` and changes
     /// nothing if an event is due earlier or `time` is in the past.
-    pub fn advance_clock_without_events(&mut self, time: SimTime) -> bool {
+    pub(crate) fn advance_clock_without_events(&mut self, time: SimTime) -> bool {
         self.head_state.world.advance_to_if_idle(time)
     }
 
@@ -216,7 +219,7 @@ impl BranchHistory {
     ///
     /// `around` is the index of the segment being viewed. That segment, the one before it and the latest segments keep
     /// their events.
-    pub fn evict_cached_events(&mut self, around: usize) {
+    pub(crate) fn evict_cached_events(&mut self, around: usize) {
         let latest = self.segments.len().saturating_sub(1 + CACHED_SEGMENTS);
         for (index, segment) in self.segments.iter_mut().enumerate() {
             if index < latest && index != around && index + 1 != around {
@@ -226,14 +229,14 @@ impl BranchHistory {
     }
 
     /// Returns the index of the last [`Segment`] that starts at or before `target`.
-    pub fn segment_at(&self, target: SeekTarget) -> usize {
+    pub(crate) fn segment_at(&self, target: SeekTarget) -> usize {
         let begins = |segment: &Segment| target.is_at_or_after(segment.start_position());
         let started = self.segments.partition_point(begins);
         started.saturating_sub(1)
     }
 
     /// Returns the stored copy of the run state at the start of the [`Segment`] with the given index.
-    pub fn checkpoint(&self, segment: usize) -> &RunState {
+    pub(crate) fn checkpoint(&self, segment: usize) -> &RunState {
         &self.segments[segment].checkpoint
     }
 
@@ -241,7 +244,7 @@ impl BranchHistory {
     ///
     /// For the first segment, also returns the trace events of member startup. They precede the first checkpoint, so a
     /// replay would miss them. For any other segment, the returned list is empty.
-    pub fn restore_checkpoint(&self, segment: usize) -> (RunState, Vec<TraceEvent>) {
+    pub(crate) fn restore_checkpoint(&self, segment: usize) -> (RunState, Vec<TraceEvent>) {
         let start = self.checkpoint(segment);
         let mut events = Vec::new();
         if segment > 0 {
@@ -260,7 +263,7 @@ impl BranchHistory {
     /// the remaining budget.
     ///
     /// Calls `on_event` for each trace event, and `on_step` with the state after each step.
-    pub fn replay(
+    pub(crate) fn replay(
         &self,
         state: &mut RunState,
         target: SeekTarget,
@@ -317,7 +320,7 @@ impl BranchHistory {
 
     /// Returns a copy of this history that ends at the past state `head`. `tail` must hold the trace events of the
     /// [`Segment`] that contains `head`, from the segment's start up to `head`.
-    pub fn truncated_to(&self, head: RunState, tail: Vec<TraceEvent>) -> BranchHistory {
+    pub(crate) fn truncated_to(&self, head: RunState, tail: Vec<TraceEvent>) -> BranchHistory {
         let step = head.position().step;
         let mut actions = self.actions.clone();
         actions.truncate(self.count_actions_until(step));
@@ -341,12 +344,12 @@ impl BranchHistory {
 
 impl BranchHistory {
     /// Returns whether the trace events of a [`Segment`] are in memory, so that reading them needs no replay.
-    pub fn has_cached_events(&self, segment: usize) -> bool {
+    pub(crate) fn has_cached_events(&self, segment: usize) -> bool {
         segment + 1 == self.segments.len() || self.segments[segment].cached_events.get().is_some()
     }
 
     /// Returns the trace events of a [`Segment`]. If they are not cached, replays the segment and caches them.
-    pub fn segment_events(&self, segment: usize) -> &[TraceEvent] {
+    pub(crate) fn segment_events(&self, segment: usize) -> &[TraceEvent] {
         if segment + 1 == self.segments.len() {
             return &self.tail_events;
         }
@@ -365,7 +368,7 @@ impl BranchHistory {
     }
 
     /// Returns the index at which a [`Segment`]'s events start in the branch's trace.
-    pub fn first_event_index(&self, segment: usize) -> usize {
+    pub(crate) fn first_event_index(&self, segment: usize) -> usize {
         match segment {
             0 => 0,
             _ => self.checkpoint(segment).event_count,
@@ -373,7 +376,7 @@ impl BranchHistory {
     }
 
     /// Returns the indices of the [`Segment`]s that contain the trace events with indices `from..to`.
-    pub fn segments_for_events(&self, from: usize, to: usize) -> Range<usize> {
+    pub(crate) fn segments_for_events(&self, from: usize, to: usize) -> Range<usize> {
         let count = |begins: &dyn Fn(usize) -> bool| {
             // The first segment's events start at index 0, although its checkpoint already counts the startup events.
             let later =
@@ -388,14 +391,14 @@ impl BranchHistory {
     }
 
     /// Returns the number of trace events up to and including `step`.
-    pub fn count_events_until_step(&self, step: u64) -> usize {
+    pub(crate) fn count_events_until_step(&self, step: u64) -> usize {
         let segment = self.segment_at(SeekTarget::Step(step));
         let events = self.segment_events(segment);
         self.first_event_index(segment) + events.partition_point(|event| event.step <= step)
     }
 
     /// Returns the number of trace events strictly before `time`.
-    pub fn count_events_before(&self, time: SimTime) -> usize {
+    pub(crate) fn count_events_before(&self, time: SimTime) -> usize {
         // Compare strictly: the previous segment may also have steps at a segment's start time.
         let started =
             { &self.segments }.partition_point(|segment| segment.start_position().time < time);
@@ -405,7 +408,7 @@ impl BranchHistory {
     }
 
     /// Returns the hash of the first `count` trace events.
-    pub fn trace_hash(&self, count: usize) -> u64 {
+    pub(crate) fn trace_hash(&self, count: usize) -> u64 {
         let mut hasher = TraceHasher::default();
         for segment in self.segments_for_events(0, count) {
             let replayed;
@@ -425,7 +428,7 @@ impl BranchHistory {
     }
 
     /// Returns the first step after `step` that matches `filter`.
-    pub fn next_matching_step(&self, step: u64, filter: StepFilter) -> Option<u64> {
+    pub(crate) fn next_matching_step(&self, step: u64, filter: StepFilter) -> Option<u64> {
         let from = self.segment_at(SeekTarget::Step(step));
         (from..self.segments.len()).find_map(|segment| {
             let mut steps = self.matching_steps(segment, filter);
@@ -434,7 +437,7 @@ impl BranchHistory {
     }
 
     /// Returns the last step before `step` that matches `filter`.
-    pub fn previous_matching_step(&self, step: u64, filter: StepFilter) -> Option<u64> {
+    pub(crate) fn previous_matching_step(&self, step: u64, filter: StepFilter) -> Option<u64> {
         let until = self.segment_at(SeekTarget::Step(step));
         (0..=until).rev().find_map(|segment| {
             let mut steps = self.matching_steps(segment, filter).rev();

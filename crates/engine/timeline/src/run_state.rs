@@ -33,7 +33,7 @@ pub(super) struct RunState {
 
 impl RunState {
     /// Starts a new run at time 0 and passes the trace events of member startup to `on_event`.
-    pub fn new(
+    pub(crate) fn new(
         options: WorldOptions,
         seed: u64,
         on_event: &mut dyn FnMut(TraceEvent),
@@ -53,23 +53,23 @@ impl RunState {
     }
 
     /// Executes a set-up action. The run must have no steps yet.
-    pub fn set_up(&mut self, action: Action) {
+    pub(crate) fn set_up(&mut self, action: Action) {
         let result = self.world.act(action);
         assert!(result.is_ok(), "the run already has steps");
     }
 
-    pub fn position(&self) -> Position {
+    pub(crate) fn position(&self) -> Position {
         Position::of(&self.world)
     }
 
     /// Executes the next simulator event. Returns `false` if none is scheduled.
-    pub fn step(&mut self, on_event: &mut dyn FnMut(TraceEvent)) -> bool {
+    pub(crate) fn step(&mut self, on_event: &mut dyn FnMut(TraceEvent)) -> bool {
         let stepped = self.world.step();
         self.process_step_events(on_event);
         stepped
     }
 
-    pub fn apply_action(
+    pub(crate) fn apply_action(
         &mut self,
         action: Action,
         on_event: &mut dyn FnMut(TraceEvent),

@@ -54,7 +54,7 @@ pub(super) struct Segment {
 }
 
 impl Segment {
-    pub fn new(checkpoint: &RunState) -> Segment {
+    pub(crate) fn new(checkpoint: &RunState) -> Segment {
         Segment {
             checkpoint: Arc::new(checkpoint.clone()),
             matched_filters: StepFilterSet::default(),
@@ -62,7 +62,7 @@ impl Segment {
         }
     }
 
-    pub fn start_position(&self) -> Position {
+    pub(crate) fn start_position(&self) -> Position {
         self.checkpoint.position()
     }
 
@@ -70,7 +70,7 @@ impl Segment {
     ///
     /// After reaching its minimum length, a segment continues until all members have the same applied index, because
     /// the next checkpoint then takes less memory. It waits at most [`MAX_CHECKPOINT_DELAY_STEPS`] steps for that.
-    pub fn is_full(&self, head: &RunState) -> bool {
+    pub(crate) fn is_full(&self, head: &RunState) -> bool {
         let steps = head.position().step - self.start_position().step;
         steps >= NEW_SEGMENT_STEPS
             && (head.world.is_converged()

@@ -87,18 +87,18 @@ pub(super) struct StepFilterSet(u8);
 
 impl StepFilterSet {
     /// Returns the set of filters that match the step that emitted `events`.
-    pub fn from_step_events(events: &[TraceEvent]) -> StepFilterSet {
+    pub(crate) fn from_step_events(events: &[TraceEvent]) -> StepFilterSet {
         let bits = StepFilter::ALL
             .into_iter()
             .filter(|filter| filter.matches_step(events));
         StepFilterSet(bits.fold(0, |set, filter| set | filter.bit()))
     }
 
-    pub fn union(self, other: StepFilterSet) -> StepFilterSet {
+    pub(crate) fn union(self, other: StepFilterSet) -> StepFilterSet {
         StepFilterSet(self.0 | other.0)
     }
 
-    pub fn contains(self, filter: StepFilter) -> bool {
+    pub(crate) fn contains(self, filter: StepFilter) -> bool {
         self.0 & filter.bit() != 0
     }
 }

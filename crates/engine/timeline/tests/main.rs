@@ -11,6 +11,6 @@ mod world;
 #[path = "../../../../tests/support"]
 #[allow(dead_code, reason = "each test binary uses only some helpers")]
 mod support {
-    pub mod files;
-    pub mod sessions;
+    pub(crate) mod files;
+    pub(crate) mod sessions;
 }

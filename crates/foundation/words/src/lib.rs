@@ -5,7 +5,7 @@
 //!
 //! **To add a language**, append it to the list in `languages.rs`. Then copy `pt-BR.txt` and `glossary/pt-BR.txt`, name
 //! the copies after the language's BCP 47 tag, and translate them. Missing messages fall back to English;
-//! `cargo test --no-default-features --test integration words::` fails until none is missing, and prints the lines to fill in. Don't
+//! `cargo test --test integration words::` fails until none is missing, and prints the lines to fill in. Don't
 //! start from `en.txt`: it lacks errors, rules, properties and scenario comments, whose English source text is next to
 //! their definitions (see `tr_source`).
 //!

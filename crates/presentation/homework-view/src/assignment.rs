@@ -79,7 +79,7 @@ impl Column {
 }
 
 /// Returns a student's completion status as text: "Finished", or the list of `missing` parts.
-pub fn completion_text(missing: &[String]) -> String {
+pub(crate) fn completion_text(missing: &[String]) -> String {
     match missing {
         [] => tr!("proofs.finished").to_owned(),
         _ => tr!("proofs.missing", what = missing.join(", ")),

@@ -58,7 +58,7 @@ enum LessonStatus {
 }
 
 impl TaskGrade {
-    pub fn is_goal_met(&self) -> bool {
+    pub(crate) fn is_goal_met(&self) -> bool {
         matches!(self, TaskGrade::Graded(grade, _) if grade.is_solved)
     }
 

@@ -14,7 +14,7 @@ mod tests;
 mod timestamps;
 mod tsv;
 
-pub use assignment::{Assignment, Column, completion_text};
+pub use assignment::{Assignment, Column};
 pub use gradebook::{Gradebook, TaskGrade};
 pub use link_scanner::has_submissions;
 pub use table::{Cell, GradeTable, StudentRow, build_grade_tables};

@@ -47,6 +47,6 @@ pub(super) fn tick_labels(
 }
 
 /// Formats a timestamp as date and time, with milliseconds.
-pub fn format_datetime(at: Timestamp) -> String {
+pub(crate) fn format_datetime(at: Timestamp) -> String {
     format!("{} {}", stamp::format_date(at), stamp::format_time(at, 3))
 }

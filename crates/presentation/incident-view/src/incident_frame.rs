@@ -24,7 +24,7 @@ const LOST_MESSAGE_VISIBLE_US: i64 = 3_000;
 /// The maximum age of a vote message that counts as part of the current election.
 const ELECTION_WINDOW_US: i64 = 200_000;
 
-pub fn frame(model: &IncidentViewModel, now: SimTime) -> Frame {
+pub(crate) fn frame(model: &IncidentViewModel, now: SimTime) -> Frame {
     let at = model.timestamp(now);
     let incident = &model.incident;
     let ids: Vec<NodeId> = (0..incident.members.len()).map(member_id).collect();

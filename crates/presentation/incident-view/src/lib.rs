@@ -14,11 +14,10 @@ mod speed;
 #[cfg(test)]
 mod tests;
 
-pub use axis::format_datetime;
-pub use incident_frame::frame;
+pub(crate) use incident_frame::frame;
 pub use scene::{IncidentPlayback, IncidentScene};
-pub use script::{replay, script};
-pub use sequence::sequence_diagram;
+pub use script::replay;
+pub(crate) use sequence::sequence_diagram;
 pub use speed::AdaptiveSpeed;
 
 use quorum_base::SharedSort;
@@ -43,7 +42,7 @@ pub struct IncidentViewModel {
 }
 
 /// Returns the `NodeId` that the views use for the member at `index` in [`Incident::members`].
-pub fn member_id(index: usize) -> NodeId {
+pub(crate) fn member_id(index: usize) -> NodeId {
     NodeId(index as u64 + 1)
 }
 
@@ -65,24 +64,24 @@ impl IncidentViewModel {
     }
 
     /// Converts a time on the timeline to a log timestamp.
-    pub fn timestamp(&self, time: SimTime) -> Timestamp {
+    pub(crate) fn timestamp(&self, time: SimTime) -> Timestamp {
         self.midnight + time.0 as i64
     }
 
     /// Returns the times of the first and the last log line.
-    pub fn span(&self) -> (SimTime, SimTime) {
+    pub(crate) fn span(&self) -> (SimTime, SimTime) {
         let (from, to) = self.incident.span;
         (self.sim_time(from), self.sim_time(to))
     }
 
     /// Returns the member names that the logs use.
-    pub fn names(&self) -> Names {
+    pub(crate) fn names(&self) -> Names {
         let members = self.incident.members.iter().enumerate();
         Names::new(members.map(|(index, member)| (member_id(index), member.name.clone())))
     }
 
     /// Returns the time window that shows the entire incident, with a small margin on both sides.
-    pub fn full_window(&self) -> Window {
+    pub(crate) fn full_window(&self) -> Window {
         let (from, to) = self.span();
         let span = to.since(from).max(1_000_000);
         Window {

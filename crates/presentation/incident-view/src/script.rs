@@ -41,7 +41,7 @@ fn is_deposed_by_higher_term(finding: &Finding) -> bool {
 
 /// Returns a simulation script that reproduces the incident's most severe fault and other faults from around the same
 /// time. Ignores faults that can't be simulated. Returns `None` if no fault remains or the cluster is too large.
-pub fn script(model: &IncidentViewModel) -> Option<String> {
+pub(crate) fn script(model: &IncidentViewModel) -> Option<String> {
     let incident = &model.incident;
     let findings = reproducible_findings(incident);
     let first = findings.first()?.from;

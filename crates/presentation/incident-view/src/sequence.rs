@@ -7,9 +7,9 @@ use quorum_incident::Vote;
 use quorum_incident::stamp::{self, Timestamp};
 use quorum_raft::{NodeId, Term};
 use quorum_sim::{FlightId, SimTime};
-pub use quorum_view::sequence::labels::{LabelPlacer, LabelPriority};
-pub use quorum_view::sequence::lanes::{draw_grid_and_lanes, draw_markers};
-pub use quorum_view::sequence::messages::{DeliveryStatus, MessageArrow};
+pub(crate) use quorum_view::sequence::labels::{LabelPlacer, LabelPriority};
+pub(crate) use quorum_view::sequence::lanes::{draw_grid_and_lanes, draw_markers};
+pub(crate) use quorum_view::sequence::messages::{DeliveryStatus, MessageArrow};
 use quorum_view::sequence::{Diagram, LaneView, MAX_LANE_NAME_CHARS, Plot, ShapeStyle, TimeWindow};
 use quorum_view::{MessageLabel, MessageShape};
 use quorum_words::{key, tr, tr_with};
@@ -21,7 +21,7 @@ const TICK_LABEL_HALF_WIDTH_PX: f64 = 40.0;
 /// Only a network partition can delay a message for longer than this.
 pub(super) const MAX_VOTE_FLIGHT_US: i64 = 30 * stamp::SECOND;
 
-pub fn sequence_diagram(
+pub(crate) fn sequence_diagram(
     model: &IncidentViewModel,
     view: TimeWindow,
     size: (f64, f64),

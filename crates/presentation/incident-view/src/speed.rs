@@ -19,7 +19,7 @@ pub struct AdaptiveSpeed {
 }
 
 impl AdaptiveSpeed {
-    pub fn new(model: &IncidentViewModel) -> AdaptiveSpeed {
+    pub(crate) fn new(model: &IncidentViewModel) -> AdaptiveSpeed {
         let incident = &model.incident;
         let mut times = vec![incident.span.0, incident.span.1];
         for vote in &incident.votes {
@@ -39,7 +39,7 @@ impl AdaptiveSpeed {
     }
 
     /// Returns the speed at `now`, in log microseconds per real millisecond, and the time at which it next changes.
-    pub fn speed_at(&self, now: SimTime) -> (f64, SimTime) {
+    pub(crate) fn speed_at(&self, now: SimTime) -> (f64, SimTime) {
         let after = self.event_times.partition_point(|at| *at <= now);
         let Some(next) = self.event_times.get(after) else {
             return (0.0, now);
@@ -52,7 +52,7 @@ impl AdaptiveSpeed {
     }
 
     /// Returns the playhead time after playing from `now` for `wall_us` of real time, at `factor` times the speed.
-    pub fn advance(&self, mut now: SimTime, wall_us: u64, factor: f64) -> SimTime {
+    pub(crate) fn advance(&self, mut now: SimTime, wall_us: u64, factor: f64) -> SimTime {
         let mut left_ms = wall_us as f64 / 1_000.0 * factor;
         while left_ms > 0.0 {
             let (rate, next) = self.speed_at(now);
@@ -70,7 +70,7 @@ impl AdaptiveSpeed {
     }
 
     /// Returns the time of the first event after `now` if `forward`, and otherwise of the last event before it.
-    pub fn adjacent_event(&self, now: SimTime, forward: bool) -> Option<SimTime> {
+    pub(crate) fn adjacent_event(&self, now: SimTime, forward: bool) -> Option<SimTime> {
         let times = &self.event_times;
         if forward {
             times.get(times.partition_point(|at| *at <= now)).copied()

@@ -1,6 +1,7 @@
 //! Tests of the incident view models, on synthetic and on recorded etcd logs.
 
 use super::*;
+use crate::script::script;
 use quorum_cluster::Address;
 use quorum_incident::{IncidentMember, Reader, StateInterval};
 use quorum_script::{Runner, Script, Verdict};

@@ -22,7 +22,7 @@ pub use faq_lints::lint_faq;
 pub use file_table::{FileRow, file_rows};
 pub use key_table::store_of;
 pub use key_table::{KeyTable, MentionedRows, build_key_table, mentioned_rows, newest_revision};
-pub use page::{LessonPage, Passage, spoiler_free_script, step_page, step_script};
+pub use page::{LessonPage, Passage, spoiler_free_script, step_page};
 pub use quiz_score::{AnswerState, MissedQuestion, QuizScore, TaughtIn};
 pub use rule_impact::{ClientExchange, RuleImpact, rule_impact};
 pub use terms::{TermIntroduction, introduced_terms, introductions, premature_terms};

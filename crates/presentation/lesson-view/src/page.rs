@@ -114,7 +114,7 @@ pub fn step_page(guide: &Guide, session: &Session) -> LessonPage {
 }
 
 /// Returns the script of lesson step `step` as written in the lesson's source `text`, or "" if the step has none.
-pub fn step_script(text: &str, lesson: &Lesson, step: usize) -> String {
+pub(crate) fn step_script(text: &str, lesson: &Lesson, step: usize) -> String {
     let Some(first) = lesson.steps.get(step).map(|step| step.line) else {
         return String::new();
     };

@@ -1,4 +1,4 @@
-//! The exports: stills, storyboards, GIFs, HTML snippets, and code blocks for Markdown notes.
+//! Encodes a run for sharing: as a still, a storyboard, a GIF, an HTML snippet, or a code block in Markdown notes.
 
 pub mod embed;
 pub mod image_export;

@@ -6,8 +6,8 @@
 //!
 //! The source folders are layers, which `ARCHITECTURE.md` lists. They are private: this file has all public paths.
 //!
-//! Log analysis, lessons and homework have their own `*-view` crates: `quorum-incident-view`, `quorum-lesson-view` and
-//! `quorum-homework-view`.
+//! Log analysis, lessons and homework have their own `*-view` crates. `quorum-workbench` runs further simulations, and
+//! `quorum-sharing` encodes files.
 
 mod diagrams;
 mod explanations;
@@ -48,11 +48,8 @@ pub use explanations::inspector::message::{MessageState, MessageView, message_vi
 pub use facts::client::{client_views, operation_view};
 pub use model::frame::*;
 pub use model::member_names::Names;
-pub use scenes::frame_builder::{LOG_COLUMNS, frame};
+pub use scenes::frame_builder::frame;
 pub use scenes::scene::Scene;
 pub use text::wording::describe::EventDescription;
-pub use text::wording::labels::{
-    MessageLabel, client_name, format_etcdctl_command, lossy_text, response_lines,
-};
-pub use text::wording::spans::{text_span, tr_spans};
+pub use text::wording::labels::{MessageLabel, client_name, lossy_text};
 pub use text::wording::{ToLocalizedString, names};

@@ -9,7 +9,7 @@ use quorum_view::commands::{Command, CommandTarget, Direction, build_action, com
 use quorum_view::kubernetes::{kubernetes_view, run_demo_startup, worker_grace_us};
 use quorum_view::request_form::{RequestRow, WriteStates};
 use quorum_view::settings::Preset;
-use quorum_view::timeline::{Window, timeline};
+use quorum_view::timeline::Window;
 use quorum_view::{Scene, client_views};
 use std::collections::BTreeSet;
 
@@ -229,8 +229,10 @@ fn kubernetes_traffic_does_not_hide_user_clients() {
         RequestRow::recent(&session, &WriteStates::default()).len(),
         1
     );
-    let has_marks =
-        |session: &Session| timeline(session, Window::full(session.now()), 800).has_request_marks;
+    let has_marks = |session: &Session| {
+        <dyn quorum_view::Scene>::timeline(session, Window::full(session.now()), 800)
+            .has_request_marks
+    };
     assert!(!has_marks(&session));
     for _ in 0..10 {
         send_request(&mut session, Request::put("name", "ann"));

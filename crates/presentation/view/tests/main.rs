@@ -9,5 +9,5 @@ mod why;
 #[path = "../../../../tests/support"]
 #[allow(dead_code, reason = "each test binary uses only some of the helpers")]
 mod support {
-    pub mod sessions;
+    pub(crate) mod sessions;
 }

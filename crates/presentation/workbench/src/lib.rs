@@ -1,5 +1,5 @@
-//! The tools that only the workbench has: *Planner*, regions and zones, *What if*, the counterexample search, *Add
-//! member* and *Remove member*, and the export to real etcd.
+//! The tools that run further simulations: *Planner*, regions and zones, *Compare*, the search for counterexamples, and
+//! *Add member* and *Remove member*. The export to real etcd is here too.
 
 pub mod cluster_export;
 pub mod membership_change;

@@ -89,7 +89,7 @@ fn run_case(case: Case) -> (u64, Option<Finding>) {
     let finding = failure.map(|failure| Finding {
         case,
         failure,
-        schedule: schedule,
+        schedule,
     });
     (steps, finding)
 }

@@ -30,7 +30,7 @@ impl Case {
     ///
     /// Raft must be correct under any settings, so pre-vote, read mode, message size, and network and disk latency are
     /// randomized. The fault-free [`Profile::Calm`] keeps the defaults.
-    pub fn options(&self) -> WorldOptions {
+    pub(crate) fn options(&self) -> WorldOptions {
         let mut rng = self.rng_stream("chaos options");
         let mut options = WorldOptions::with_members(self.members);
         options.raft.rules = self.rules;

@@ -29,7 +29,11 @@ pub(super) struct CertaintyChecker {
 
 impl CertaintyChecker {
     /// Checks the trace events of one simulation step and returns the first violation. Must be called for every step.
-    pub fn observe(&mut self, events: &[TraceEvent], world: &World) -> Option<CertaintyViolation> {
+    pub(crate) fn observe(
+        &mut self,
+        events: &[TraceEvent],
+        world: &World,
+    ) -> Option<CertaintyViolation> {
         self.certainty.observe(events, world);
         // The guarantees hold only if all Raft rules are enabled.
         if world.options().raft.rules != Rules::all() {

@@ -38,7 +38,7 @@ pub(super) struct ClientActionGenerator {
 }
 
 impl ClientActionGenerator {
-    pub fn new(case: &Case) -> ClientActionGenerator {
+    pub(crate) fn new(case: &Case) -> ClientActionGenerator {
         ClientActionGenerator {
             rng: case.rng_stream("chaos clients"),
             setup_actions_done: 0,
@@ -48,7 +48,7 @@ impl ClientActionGenerator {
 
     /// Returns the next setup action, or `None` once setup is complete. Setup makes several clients send requests
     /// continuously, and then starts a watch.
-    pub fn next_setup_action(&mut self, world: &World) -> Option<Action> {
+    pub(crate) fn next_setup_action(&mut self, world: &World) -> Option<Action> {
         if self.setup_actions_done > WORKLOAD_CLIENT_COUNT {
             return None;
         }
@@ -60,7 +60,7 @@ impl ClientActionGenerator {
     }
 
     /// Generates a random client action, usually a single request. [`World::act`] may reject the action.
-    pub fn next_action(&mut self, world: &World) -> Action {
+    pub(crate) fn next_action(&mut self, world: &World) -> Action {
         match self.rng.random_range(0..40) {
             0 => {
                 let client = ClientId(self.rng.random_range(0..WORKLOAD_CLIENT_COUNT));

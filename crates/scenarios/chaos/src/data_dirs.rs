@@ -32,7 +32,7 @@ impl BackupActionGenerator {
     ///
     /// Restoring an outdated backup would make the member forget votes and acknowledged entries, which neither Raft nor
     /// etcd tolerates.
-    pub fn back_up_or_restore(&mut self, world: &World) -> Option<Action> {
+    pub(crate) fn back_up_or_restore(&mut self, world: &World) -> Option<Action> {
         let length = |member: &Member| member.disk().durable().len();
         if let Some(backup) = self.backup.take()
             && let Some(member) = world.member(backup.member)

@@ -179,7 +179,7 @@ impl FaultGenerator {
     ///
     /// If `restarts_wiped_members` is set, members with a wiped disk are restarted with `--initial-cluster-state
     /// existing`. This is unsafe: neither Raft nor etcd tolerates a member that rejoins without its persistent state.
-    pub fn new(case: &Case, restarts_wiped_members: bool) -> FaultGenerator {
+    pub(crate) fn new(case: &Case, restarts_wiped_members: bool) -> FaultGenerator {
         FaultGenerator {
             rng: case.rng_stream("chaos faults"),
             weights: profile_weights(case.profile),
@@ -195,7 +195,7 @@ impl FaultGenerator {
     /// Generates an action that injects or repairs a random fault. Returns `None` if the randomly chosen kind of fault
     /// is impossible right now, such as a restart while all members are running. [`World::act`] may still reject the
     /// action.
-    pub fn next_fault(&mut self, world: &World) -> Option<Action> {
+    pub(crate) fn next_fault(&mut self, world: &World) -> Option<Action> {
         let kind = self.choose_kind()?;
         let action = self.action_for_kind(kind, world)?;
         // Make half of the reversible faults temporary.
@@ -207,7 +207,7 @@ impl FaultGenerator {
     }
 
     /// Returns an action that restarts a stopped member, or `None` if no member can be started.
-    pub fn restart_down_member(&self, world: &World) -> Option<Action> {
+    pub(crate) fn restart_down_member(&self, world: &World) -> Option<Action> {
         if self.restarts_wiped_members
             && let Some(launch) = launch_wiped_as_existing(world)
         {

@@ -27,7 +27,7 @@ pub(super) struct Nemesis {
 impl Nemesis {
     /// Creates the generator of random faults and client actions for `case`. If `restarts_wiped_members` is set, it
     /// also restarts members with a wiped disk under their old identity, which is unsafe.
-    pub fn new(case: &Case, restarts_wiped_members: bool) -> Nemesis {
+    pub(crate) fn new(case: &Case, restarts_wiped_members: bool) -> Nemesis {
         let mut nemesis = Nemesis {
             rng: case.rng_stream("chaos storm"),
             fault_generator: FaultGenerator::new(case, restarts_wiped_members),
@@ -42,7 +42,7 @@ impl Nemesis {
 
     /// Returns the next fault or client action, or `None` if none is due yet. `step` is the number of simulation steps
     /// executed so far. [`World::act`] may reject the action.
-    pub fn poll_action(&mut self, step: u64, world: &World) -> Option<Action> {
+    pub(crate) fn poll_action(&mut self, step: u64, world: &World) -> Option<Action> {
         if let Some(action) = self.client_action_generator.next_setup_action(world) {
             return Some(action);
         }
@@ -64,7 +64,7 @@ impl Nemesis {
     ///
     /// Call this when the simulation has run out of events, as happens when all members are down. The restart lets the
     /// run continue.
-    pub fn restart_when_idle(&self, world: &World) -> Option<Action> {
+    pub(crate) fn restart_when_idle(&self, world: &World) -> Option<Action> {
         self.fault_generator.restart_down_member(world)
     }
 

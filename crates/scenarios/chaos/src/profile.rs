@@ -52,7 +52,7 @@ impl Profile {
     ];
 
     /// Returns the profile's name on the command line.
-    pub fn name(self) -> &'static str {
+    pub(crate) fn name(self) -> &'static str {
         match self {
             Profile::Calm => "calm",
             Profile::Lossy => "lossy",

@@ -45,7 +45,7 @@ struct TimeoutCounter {
 }
 
 impl<'a> CheckedRun<'a> {
-    pub fn new(
+    pub(crate) fn new(
         options: WorldOptions,
         seed: u64,
         fails_when: Option<FailurePredicate<'a>>,
@@ -75,7 +75,7 @@ impl<'a> CheckedRun<'a> {
 
     /// Executes and checks the next simulation event. Returns `false` if no event is scheduled or the run had already
     /// failed.
-    pub fn step(&mut self) -> bool {
+    pub(crate) fn step(&mut self) -> bool {
         let stepped = self.failure.is_none() && self.world.step();
         if stepped {
             self.check_last_step();
@@ -84,7 +84,7 @@ impl<'a> CheckedRun<'a> {
     }
 
     /// Executes all events due up to and including `time`, stopping early if the run fails.
-    pub fn advance_to(&mut self, time: SimTime) {
+    pub(crate) fn advance_to(&mut self, time: SimTime) {
         while self.world.next_time().is_some_and(|next| next <= time) && self.step() {}
         if self.failure.is_none() {
             self.world.advance_to(time);
@@ -92,13 +92,13 @@ impl<'a> CheckedRun<'a> {
     }
 
     /// Executes all events that are due at the current time.
-    pub fn run_due_events(&mut self) {
+    pub(crate) fn run_due_events(&mut self) {
         self.advance_to(self.world.now());
     }
 
     /// Executes `action` and appends it to the fault schedule. Does nothing if [`World::act`] rejects the action or the
     /// run has already failed.
-    pub fn inject_and_add_to_schedule(&mut self, action: Action) {
+    pub(crate) fn inject_and_add_to_schedule(&mut self, action: Action) {
         let time = self.world.now();
         if self.failure.is_none() && self.execute_action(action.clone()).is_ok() {
             self.schedule.actions.push(TimedAction { time, action });
@@ -109,7 +109,7 @@ impl<'a> CheckedRun<'a> {
     ///
     /// The action is not added to the [`FaultSchedule`], the list of actions that a replay injects. To add it there
     /// too, use [`Self::inject_and_add_to_schedule`].
-    pub fn execute_action(&mut self, action: Action) -> Result<(), ActionError> {
+    pub(crate) fn execute_action(&mut self, action: Action) -> Result<(), ActionError> {
         self.world.act(action.clone())?;
         self.recorded_actions.push(RecordedAction {
             step: self.world.steps(),
@@ -153,7 +153,7 @@ impl<'a> CheckedRun<'a> {
     ///
     /// Does nothing if the run was created with a [`FailurePredicate`], because that predicate replaces the built-in
     /// checks.
-    pub fn fail(&mut self, failure: Failure) {
+    pub(crate) fn fail(&mut self, failure: Failure) {
         if self.failure_predicate.is_none() {
             self.failure.get_or_insert(failure);
         }
@@ -179,18 +179,18 @@ impl<'a> CheckedRun<'a> {
 
     /// Starts counting timeouts of client requests sent after this call. Requests that are already pending may have
     /// been affected by faults, so they are allowed to time out.
-    pub fn start_counting_timeouts(&mut self) {
+    pub(crate) fn start_counting_timeouts(&mut self) {
         let first_op = OperationId(self.last_invoked_op.0 + 1);
         self.timeouts_after_healing = Some(TimeoutCounter { first_op, count: 0 });
     }
 
     /// Returns the number of watches that have not yet received all events for their keys.
-    pub fn lagging_watch_count(&self) -> usize {
+    pub(crate) fn lagging_watch_count(&self) -> usize {
         self.checker.watches_behind()
     }
 
     /// Returns the number of requests that were sent after [`Self::start_counting_timeouts`] and timed out.
-    pub fn timeout_count(&self) -> usize {
+    pub(crate) fn timeout_count(&self) -> usize {
         self.timeouts_after_healing
             .as_ref()
             .map_or(0, |counter| counter.count)
@@ -200,7 +200,11 @@ impl<'a> CheckedRun<'a> {
     ///
     /// Returns `false` only on timeout. A failed run returns `true`, so that the caller doesn't report the failure as a
     /// timeout.
-    pub fn wait_until(&mut self, timeout_us: u64, condition: impl Fn(&World) -> bool) -> bool {
+    pub(crate) fn wait_until(
+        &mut self,
+        timeout_us: u64,
+        condition: impl Fn(&World) -> bool,
+    ) -> bool {
         let until = self.world.now().after(timeout_us);
         while !condition(&self.world) {
             let due = self.world.next_time().is_some_and(|next| next <= until);
@@ -212,11 +216,11 @@ impl<'a> CheckedRun<'a> {
     }
 
     /// Marks the current time as the end of the fault schedule and the start of the recovery phase.
-    pub fn end_schedule(&mut self) {
+    pub(crate) fn end_schedule(&mut self) {
         self.schedule.end = self.world.now();
     }
 
-    pub fn into_outcome(self) -> Outcome {
+    pub(crate) fn into_outcome(self) -> Outcome {
         Outcome {
             recording: Recording {
                 options: self.schedule.options.clone(),

@@ -56,7 +56,7 @@ pub use highlight::{HighlightTarget, UiPart};
 pub use homework_link::{Homework, MAX_EXPLANATION_CHARS};
 pub use lesson::{Choice, DecisionQuestion, Goal, Lesson, Puzzle, Question, Step, Takeaway, Task};
 pub use lint::Lint;
-pub use parser::{MAX_HIGHLIGHTS, MAX_LESSON_BYTES};
+pub use parser::MAX_LESSON_BYTES;
 pub use play::{
     Highlight, HighlightedText, PlayedLesson, PlayedStep, play, play_with_edition_fallback,
 };

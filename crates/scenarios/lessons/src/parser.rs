@@ -6,8 +6,6 @@ mod epilogue;
 mod front_matter;
 mod highlights;
 
-pub use highlights::MAX_HIGHLIGHTS;
-
 use super::lesson::{Lesson, Question, Step};
 use super::markdown::{Fence, Heading, Section, parse_sections};
 use super::source_map::Source;

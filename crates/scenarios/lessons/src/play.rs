@@ -57,7 +57,7 @@ pub struct HighlightedText<'a> {
 
 impl PlayedStep {
     /// Pairs each of the step's texts (main text, quiz question, feedback, hints) with its resolved highlights.
-    pub fn texts_and_highlights<'a>(
+    pub(crate) fn texts_and_highlights<'a>(
         &'a self,
         step: &'a Step,
     ) -> impl Iterator<Item = HighlightedText<'a>> {

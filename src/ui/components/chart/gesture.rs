@@ -8,7 +8,7 @@ use yew::prelude::*;
 
 /// User input to a chart or timeline. Pointer variants carry the DOM `pointerId` and the position within the element.
 #[derive(Clone, Copy, PartialEq, Debug)]
-pub enum Gesture {
+pub(crate) enum Gesture {
     /// The element's new width and height, in pixels.
     Resize(f64, f64),
     PointerDown(i32, Point),
@@ -113,7 +113,7 @@ fn from_pointer_event(kind: &str, event: &PointerEvent, plot: &Element) -> Optio
 }
 
 /// Maps a key press on the focused chart to a gesture. Returns `None` for unbound keys and with Ctrl, Alt or Meta.
-pub fn from_key_event(event: &KeyboardEvent) -> Option<Gesture> {
+pub(crate) fn from_key_event(event: &KeyboardEvent) -> Option<Gesture> {
     if event.ctrl_key() || event.alt_key() || event.meta_key() {
         return None;
     }

@@ -4,9 +4,9 @@ mod gesture;
 mod svg;
 mod viewport;
 
-pub use gesture::{Gesture, use_gestures};
-pub use svg::view_still;
-pub use viewport::{ChartViewport, GestureResult};
+pub(crate) use gesture::{Gesture, use_gestures};
+pub(crate) use svg::view_still;
+pub(crate) use viewport::{ChartViewport, GestureResult};
 
 use super::term_style;
 use crate::ui::player::Navigation;
@@ -24,11 +24,11 @@ use yew::prelude::*;
 /// The distance that a pressed pointer must move to count as a drag instead of a click.
 const DRAG_THRESHOLD_PX: f64 = 4.0;
 /// The maximum distance between the pointer and an item for hovering or clicking it.
-pub const HIT_RADIUS_PX: f64 = 10.0;
+pub(crate) const HIT_RADIUS_PX: f64 = 10.0;
 
 /// The parameters for animating a chart between renders as the playhead advances.
 #[derive(Clone, Copy, PartialEq, Debug)]
-pub struct ChartScrollAnimation {
+pub(crate) struct ChartScrollAnimation {
     /// The playhead time at which the diagram was laid out.
     pub playhead_at_render: SimTime,
     pub px_per_us: f64,
@@ -39,7 +39,7 @@ pub struct ChartScrollAnimation {
 }
 
 impl ChartScrollAnimation {
-    pub fn new(viewport: &ChartViewport, rendered_at: SimTime) -> ChartScrollAnimation {
+    pub(crate) fn new(viewport: &ChartViewport, rendered_at: SimTime) -> ChartScrollAnimation {
         ChartScrollAnimation {
             playhead_at_render: rendered_at,
             px_per_us: viewport.plot_scale().px_per_us(),
@@ -52,7 +52,7 @@ impl ChartScrollAnimation {
 
 /// The CSS class, element ids and labels of one kind of chart.
 #[derive(PartialEq, Debug)]
-pub struct ChartConfig {
+pub(crate) struct ChartConfig {
     pub class: &'static str,
     pub test_id: &'static str,
     /// The prefix of the ids of the chart's buttons and SVG clip path.
@@ -64,7 +64,7 @@ pub struct ChartConfig {
 }
 
 #[derive(Properties, PartialEq)]
-pub struct ChartProps {
+pub(crate) struct ChartProps {
     pub config: &'static ChartConfig,
     /// `None` until the size of the chart is known.
     pub diagram: Option<Shared<Diagram>>,
@@ -83,7 +83,7 @@ pub struct ChartProps {
 }
 
 #[function_component]
-pub fn Chart(props: &ChartProps) -> Html {
+pub(crate) fn Chart(props: &ChartProps) -> Html {
     let (on_gesture, config) = (&props.on_gesture, props.config);
     let plot = use_gestures(on_gesture);
     let click = |gesture: Gesture| on_gesture.reform(move |_: MouseEvent| gesture);

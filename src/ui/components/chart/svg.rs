@@ -8,7 +8,7 @@ use quorum_view::stage::geometry::format_coord;
 use yew::prelude::*;
 
 #[derive(PartialEq)]
-pub struct ChartSvgProps {
+pub(crate) struct ChartSvgProps {
     pub diagram: Shared<Diagram>,
     pub scroll: ChartScrollAnimation,
     pub id_prefix: &'static str,
@@ -42,7 +42,7 @@ impl Memo for ChartSvgProps {
 }
 
 /// Renders a diagram with its lane names as one `<svg>` of the given size, without animation or controls.
-pub fn view_still(diagram: &Diagram, (width, height): (f64, f64)) -> Html {
+pub(crate) fn view_still(diagram: &Diagram, (width, height): (f64, f64)) -> Html {
     let names = diagram.lanes.iter().map(|lane| {
         html! {
             <text class="sq-lane-name" style={term_style(lane.term)} x={format_coord(GUTTER_WIDTH - 6.0)}

@@ -7,7 +7,7 @@ use quorum_view::stage::geometry::Point;
 
 /// A chart's visible time range, size and pointer state.
 #[derive(Clone, PartialEq, Debug)]
-pub struct ChartViewport {
+pub(crate) struct ChartViewport {
     pub time_window: TimeWindow,
     /// Width and height in pixels.
     pub size: (f64, f64),
@@ -23,7 +23,7 @@ pub struct ChartViewport {
 }
 
 #[derive(Clone, Copy, PartialEq, Debug)]
-pub enum GestureResult {
+pub(crate) enum GestureResult {
     Unchanged,
     /// The chart was panned or zoomed.
     WindowChanged,
@@ -31,7 +31,7 @@ pub enum GestureResult {
 }
 
 impl ChartViewport {
-    pub fn new(window: TimeWindow, max_span_us: u64) -> ChartViewport {
+    pub(crate) fn new(window: TimeWindow, max_span_us: u64) -> ChartViewport {
         ChartViewport {
             time_window: window,
             max_span_us,
@@ -44,7 +44,7 @@ impl ChartViewport {
     }
 
     /// Returns a viewport for a new simulation run: the same size and zoom, starting at time zero.
-    pub fn for_new_run(&self) -> ChartViewport {
+    pub(crate) fn for_new_run(&self) -> ChartViewport {
         let mut viewport = ChartViewport::new(self.time_window, self.max_span_us);
         viewport.time_window.from = 0;
         viewport.size = self.size;
@@ -52,30 +52,30 @@ impl ChartViewport {
     }
 
     /// Clears the pointer state. Call it when the element is unmounted, since no `pointerup` event will follow.
-    pub fn release_pointers(&mut self) {
+    pub(crate) fn release_pointers(&mut self) {
         self.pointers.clear();
         (self.click_start, self.tooltip) = (None, None);
     }
 
     /// Returns the mapping between simulated time and pixel positions.
-    pub fn plot_scale(&self) -> Plot {
+    pub(crate) fn plot_scale(&self) -> Plot {
         Plot::new(self.time_window, self.size)
     }
 
     /// Returns whether the chart's size is known yet.
-    pub fn is_measured(&self) -> bool {
+    pub(crate) fn is_measured(&self) -> bool {
         self.size.0 > 0.0
     }
 
     /// Pans to keep `now` visible, if `follows_playhead` is set.
-    pub fn follow_playhead(&mut self, now: SimTime) {
+    pub(crate) fn follow_playhead(&mut self, now: SimTime) {
         if self.follows_playhead {
             self.time_window = self.time_window.following_playhead(now);
         }
     }
 
     /// Applies a gesture. `now` is the playhead time, and `end` is the end of the simulation run.
-    pub fn handle_gesture(
+    pub(crate) fn handle_gesture(
         &mut self,
         gesture: Gesture,
         diagram: Option<&Diagram>,

@@ -7,7 +7,7 @@ use std::cell::Cell;
 /// Defines a chunk's module, whose functions call the given bodies once the chunk is loaded.
 macro_rules! entry_points {
     ($module:ident { $($(#[$doc:meta])* fn $name:ident($($value:ident: $kind:ty),*) $(-> $result:ty)? $body:block)* }) => {
-        pub mod $module {
+        pub(crate) mod $module {
             use super::*;
 
             pub(super) struct EntryPoints {
@@ -16,7 +16,7 @@ macro_rules! entry_points {
 
             pub(super) const ENTRY_POINTS: EntryPoints = EntryPoints { $($name: |$($value),*| $body,)* };
 
-            $($(#[$doc])* pub fn $name($($value: $kind),*) $(-> $result)? {
+            $($(#[$doc])* pub(crate) fn $name($($value: $kind),*) $(-> $result)? {
                 match loaders::$module::LOADED.get() {
                     Some((entry_points, _)) => (entry_points.$name)($($value),*),
                     None => loaders::panic_not_loaded(concat!(stringify!($module), "::", stringify!($name))),
@@ -88,14 +88,14 @@ macro_rules! define_loaders {
 
         impl Chunk {
             /// Downloads the chunk. Check [`Chunk::is_loaded`] for the result, and call again to retry.
-            pub async fn load(self) {
+            pub(crate) async fn load(self) {
                 match self {
                     $(Chunk::$chunk if !self.is_loaded() => _ = $module::load().await,)*
                     _ => {}
                 }
             }
 
-            pub fn is_loaded(self) -> bool {
+            pub(crate) fn is_loaded(self) -> bool {
                 self.loaded_tools().is_some()
             }
 
@@ -108,7 +108,7 @@ macro_rules! define_loaders {
 
             /// Marks every chunk except the core as unloaded on this thread, as when the app starts in a browser.
             #[cfg(test)]
-            pub fn unload_all() {
+            pub(crate) fn unload_all() {
                 $($module::LOADED.take();)*
             }
         }

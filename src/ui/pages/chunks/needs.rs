@@ -10,7 +10,7 @@ use quorum_words::Language;
 
 /// The UI panels that can open without the workbench's Wasm chunk. The console and the figures show a placeholder
 /// while their chunks load.
-pub const CORE_VIEWS: [ViewId; 7] = [
+pub(crate) const CORE_VIEWS: [ViewId; 7] = [
     ViewId::Stage,
     ViewId::Logs,
     ViewId::States,
@@ -30,12 +30,12 @@ fn chunk_for_figure(view: ViewId) -> Chunk {
 }
 
 /// Returns whether a file has the word that every script has. The lesson chunk has the parser that decides.
-pub fn may_be_script(text: &str) -> bool {
+pub(crate) fn may_be_script(text: &str) -> bool {
     text.contains("start")
 }
 
 /// Returns the Wasm chunk that must be loaded before `message` can be handled.
-pub fn chunk_for_message(page: &Page, message: &Message) -> Chunk {
+pub(crate) fn chunk_for_message(page: &Page, message: &Message) -> Chunk {
     let for_view = |view: ViewId| match page.route.route_for_view(page, view) {
         TargetRoute::Unavailable => Chunk::Core,
         TargetRoute::ThisRoute if view.block_view().is_some() => chunk_for_figure(view),
@@ -74,7 +74,7 @@ pub fn chunk_for_message(page: &Page, message: &Message) -> Chunk {
 }
 
 /// Returns the unloaded Wasm chunks that the current route, the next one or a deferred message needs.
-pub fn blocking_chunks(page: &Page) -> Vec<Chunk> {
+pub(crate) fn blocking_chunks(page: &Page) -> Vec<Chunk> {
     let deferred = page.chunk_queue.messages();
     [page.route.info().chunk, page.navigator.awaited_chunk()]
         .into_iter()
@@ -101,7 +101,7 @@ fn visible_tool_chunks(page: &Page) -> impl Iterator<Item = Chunk> {
 }
 
 /// Returns the Wasm chunks to download now. If none is required, returns the next one that the route prefetches.
-pub fn chunks_to_load(page: &Page) -> Vec<Chunk> {
+pub(crate) fn chunks_to_load(page: &Page) -> Vec<Chunk> {
     let mut needed = blocking_chunks(page);
     needed.extend(visible_tool_chunks(page).chain(page.host_api.missing_chunk()));
     let route = page.route.info();

@@ -4,7 +4,7 @@ use crate::ui::player::{Chunk, Navigation};
 use crate::ui::tools::{Message, log_editor};
 
 #[derive(Default)]
-pub struct ChunkQueue {
+pub(crate) struct ChunkQueue {
     /// The waiting messages, oldest first.
     messages: Vec<Message>,
     /// The chunks that failed to load. They are retried only after a user action.
@@ -13,7 +13,7 @@ pub struct ChunkQueue {
 
 impl ChunkQueue {
     /// Queues a new message whose chunk isn't loaded.
-    pub fn defer(&mut self, message: Message) {
+    pub(crate) fn defer(&mut self, message: Message) {
         if is_navigation(&message) {
             // Keep only the latest navigation, so that a second click on *Share* doesn't close the panel again.
             self.messages.retain(|other| !is_navigation(other));
@@ -22,27 +22,27 @@ impl ChunkQueue {
         self.messages.push(message);
     }
 
-    pub fn messages(&self) -> impl Iterator<Item = &Message> {
+    pub(crate) fn messages(&self) -> impl Iterator<Item = &Message> {
         self.messages.iter()
     }
 
     /// Removes all messages. Pass those that still can't be handled to [`ChunkQueue::requeue`].
-    pub fn take_messages(&mut self) -> Vec<Message> {
+    pub(crate) fn take_messages(&mut self) -> Vec<Message> {
         std::mem::take(&mut self.messages)
     }
 
     /// Queues a message again. Unlike a new one, it retries no chunk.
-    pub fn requeue(&mut self, message: Message) {
+    pub(crate) fn requeue(&mut self, message: Message) {
         self.messages.push(message);
     }
 
     /// Discards the messages. Returns whether there were any.
-    pub fn drop_messages(&mut self) -> bool {
+    pub(crate) fn drop_messages(&mut self) -> bool {
         !self.take_messages().is_empty()
     }
 
     /// Returns whether a click on *Why?* is waiting.
-    pub fn is_explanation_loading(&self) -> bool {
+    pub(crate) fn is_explanation_loading(&self) -> bool {
         self.messages().any(|message| {
             matches!(
                 message,
@@ -51,21 +51,21 @@ impl ChunkQueue {
         })
     }
 
-    pub fn record_failure(&mut self, chunk: Chunk) {
+    pub(crate) fn record_failure(&mut self, chunk: Chunk) {
         self.failed_chunks.push(chunk);
     }
 
     /// Returns whether the last attempt to load `chunk` failed.
-    pub fn has_failed(&self, chunk: Chunk) -> bool {
+    pub(crate) fn has_failed(&self, chunk: Chunk) -> bool {
         self.failed_chunks.contains(&chunk)
     }
 
-    pub fn retry_failed(&mut self) {
+    pub(crate) fn retry_failed(&mut self) {
         self.failed_chunks.clear();
     }
 
     /// Returns the chunks to download now: the missing ones of `needed`, or else the first missing one of `prefetched`.
-    pub fn downloads(&self, mut needed: Vec<Chunk>, prefetched: &[Chunk]) -> Vec<Chunk> {
+    pub(crate) fn downloads(&self, mut needed: Vec<Chunk>, prefetched: &[Chunk]) -> Vec<Chunk> {
         let is_due = |chunk: &Chunk| !chunk.is_loaded() && !self.has_failed(*chunk);
         needed.retain(is_due);
         if needed.is_empty() {

@@ -28,7 +28,7 @@ type LoadErrorFn = fn(&Tools) -> Option<&str>;
 
 /// The calls from the host page that have no response yet.
 #[derive(Default)]
-pub struct HostApi {
+pub(crate) struct HostApi {
     /// The calls not yet started, oldest first.
     pending: VecDeque<HostCall>,
     /// The id of the `load` call in progress, and the function that returns its error.
@@ -36,7 +36,7 @@ pub struct HostApi {
 }
 
 /// The part of a call that is left to the page: a message for a tool, and then the response.
-pub struct HostStep {
+pub(crate) struct HostStep {
     pub message: Option<Message>,
     /// `None` if a later step has the response.
     pub response: Option<Effect>,
@@ -44,7 +44,7 @@ pub struct HostStep {
 
 impl HostApi {
     /// Queues `call`. If it needs a chunk that has failed to load, that is retried.
-    pub fn enqueue(&mut self, call: HostCall, chunk_queue: &mut ChunkQueue) {
+    pub(crate) fn enqueue(&mut self, call: HostCall, chunk_queue: &mut ChunkQueue) {
         if missing_chunk(&call).is_some() {
             chunk_queue.retry_failed();
         }
@@ -52,7 +52,7 @@ impl HostApi {
     }
 
     /// Returns the Wasm chunk that the next call is waiting for, if any.
-    pub fn missing_chunk(&self) -> Option<Chunk> {
+    pub(crate) fn missing_chunk(&self) -> Option<Chunk> {
         self.pending.front().and_then(missing_chunk)
     }
 
@@ -60,7 +60,7 @@ impl HostApi {
     ///
     /// Returns `None` while a lesson or run is loading, so that later calls act on the loaded content, and while the
     /// next call's Wasm chunk loads. If that chunk can't be loaded, the call fails.
-    pub fn next_step(
+    pub(crate) fn next_step(
         &mut self,
         player: &mut Player,
         tools: &Tools,

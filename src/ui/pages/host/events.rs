@@ -7,7 +7,7 @@ use serde_json::{Value, json};
 
 /// The app state that is compared between updates to generate events for the host page.
 #[derive(Clone, PartialEq, Debug, Default)]
-pub struct ReportedState {
+pub(crate) struct ReportedState {
     leader: Option<(String, u64)>,
     commit_index: u64,
     has_violation: bool,
@@ -22,7 +22,7 @@ pub struct ReportedState {
 }
 
 impl ReportedState {
-    pub fn capture(page: &Page) -> ReportedState {
+    pub(crate) fn capture(page: &Page) -> ReportedState {
         // The run that is loaded until a scenario opens is never shown.
         let problem = page.tools.scenario_bar.problems.first();
         if problem.is_some() || page.navigator.is_opening_scenario() {
@@ -63,7 +63,7 @@ impl ReportedState {
     }
 
     /// Returns the name and JSON payload of each host event caused by the change from `self` to `now`.
-    pub fn diff_events(&self, now: &ReportedState) -> Vec<(&'static str, Value)> {
+    pub(crate) fn diff_events(&self, now: &ReportedState) -> Vec<(&'static str, Value)> {
         let mut events = Vec::new();
         if self.is_playing != now.is_playing {
             events.push(("play", json!({ "playing": now.is_playing })));

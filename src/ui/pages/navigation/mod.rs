@@ -1,4 +1,4 @@
 //! The URL of the current document. `ui::router` has its syntax.
 
-pub mod navigator;
-pub mod url_parameters;
+pub(crate) mod navigator;
+pub(crate) mod url_parameters;

@@ -7,7 +7,7 @@ use crate::ui::router::{Location, Parameter, RouteId};
 use quorum_words::{Language, language};
 
 /// The owner of the URL. Each method that changes it returns the effect that tells the browser.
-pub struct Navigator {
+pub(crate) struct Navigator {
     location: Location,
     /// `None` once the screen shows `location`.
     transition: Option<Transition>,
@@ -29,7 +29,7 @@ enum Transition {
 }
 
 /// The state of the app that the URL must name.
-pub struct Screen<'a> {
+pub(crate) struct Screen<'a> {
     pub route: RouteId,
     /// The value of `lesson`.
     pub lesson: Option<&'a str>,
@@ -43,7 +43,7 @@ pub struct Screen<'a> {
 }
 
 /// The next URL, to which the route adds its own parameters before [`Navigator::apply`].
-pub struct UrlChange {
+pub(crate) struct UrlChange {
     pub location: Location,
     /// Whether the user has moved to another route or lesson.
     has_moved: bool,
@@ -51,7 +51,7 @@ pub struct UrlChange {
 
 impl Navigator {
     /// Creates a navigator whose screen already shows `location`.
-    pub fn at(location: Location) -> Navigator {
+    pub(crate) fn at(location: Location) -> Navigator {
         Navigator {
             location,
             transition: None,
@@ -62,7 +62,7 @@ impl Navigator {
     }
 
     /// Creates the navigator for the first URL, which has yet to open.
-    pub fn start(location: Location, is_framed: bool) -> Navigator {
+    pub(crate) fn start(location: Location, is_framed: bool) -> Navigator {
         let mut parameters = UrlParameters::parse(location.parameters().to_vec());
         Navigator {
             location,
@@ -73,26 +73,26 @@ impl Navigator {
         }
     }
 
-    pub fn location(&self) -> &Location {
+    pub(crate) fn location(&self) -> &Location {
         &self.location
     }
 
-    pub fn is_framed(&self) -> bool {
+    pub(crate) fn is_framed(&self) -> bool {
         self.is_framed
     }
 
     /// Returns whether the screen doesn't show the location yet.
-    pub fn is_navigating(&self) -> bool {
+    pub(crate) fn is_navigating(&self) -> bool {
         self.transition.is_some()
     }
 
     /// Returns whether the URL's scenario has neither opened nor failed yet.
-    pub fn is_opening_scenario(&self) -> bool {
+    pub(crate) fn is_opening_scenario(&self) -> bool {
         self.is_navigating() && self.location.has_scenario()
     }
 
     /// Returns the Wasm chunk without which the location can't open.
-    pub fn awaited_chunk(&self) -> Chunk {
+    pub(crate) fn awaited_chunk(&self) -> Chunk {
         match self.transition {
             Some(Transition::AwaitingChunk) if self.location.has_scenario() => Chunk::Lesson,
             Some(Transition::AwaitingChunk) => route_for(self.location.route).info().chunk,
@@ -101,14 +101,14 @@ impl Navigator {
     }
 
     /// Follows the browser to `location`, in a new document if it `needs_reload`.
-    pub fn go_to(&mut self, location: Location, needs_reload: bool) -> Option<Effect> {
+    pub(crate) fn go_to(&mut self, location: Location, needs_reload: bool) -> Option<Effect> {
         (self.location, self.pending_parameters) = (location, None);
         self.transition = Some(Transition::AwaitingChunk);
         needs_reload.then(|| self.reload(None))
     }
 
     /// Returns `true` once per navigation, as soon as its chunk is loaded. The caller must then open the location.
-    pub fn try_start_opening(&mut self) -> bool {
+    pub(crate) fn try_start_opening(&mut self) -> bool {
         let is_ready =
             self.transition == Some(Transition::AwaitingChunk) && self.awaited_chunk().is_loaded();
         if is_ready {
@@ -118,14 +118,14 @@ impl Navigator {
     }
 
     /// Ends the navigation whose content has opened. Returns `false` if there is none.
-    pub fn try_finish_navigation(&mut self) -> bool {
+    pub(crate) fn try_finish_navigation(&mut self) -> bool {
         self.transition
             .take_if(|transition| *transition == Transition::Opening)
             .is_some()
     }
 
     /// Reloads the document. A location that has opened resumes the stored run, or else the one in `run_fragment`.
-    pub fn reload(&mut self, run_fragment: Option<String>) -> Effect {
+    pub(crate) fn reload(&mut self, run_fragment: Option<String>) -> Effect {
         if !self.is_navigating() {
             let step = self.location.get(Parameter::Step).map(str::to_owned);
             self.location.clear_start();
@@ -140,7 +140,7 @@ impl Navigator {
 
     /// Returns the URL that names `screen`. If the app `has_arrived` from the current one, a difference is only a
     /// correction.
-    pub fn url_for(&self, screen: &Screen, has_arrived: bool) -> UrlChange {
+    pub(crate) fn url_for(&self, screen: &Screen, has_arrived: bool) -> UrlChange {
         let named = (self.location.route, self.location.get(Parameter::Lesson));
         let has_moved = !has_arrived && (screen.route, screen.lesson) != named;
         let mut location = if has_moved {
@@ -179,7 +179,7 @@ impl Navigator {
     }
 
     /// Makes `change` the current URL. Returns `None` if it is already.
-    pub fn apply(&mut self, change: UrlChange) -> Option<Effect> {
+    pub(crate) fn apply(&mut self, change: UrlChange) -> Option<Effect> {
         if change.location == self.location {
             return None;
         }
@@ -193,32 +193,32 @@ impl Navigator {
     }
 
     /// Removes a parameter that must not apply again after a reload.
-    pub fn remove(&mut self, parameter: Parameter) -> Effect {
+    pub(crate) fn remove(&mut self, parameter: Parameter) -> Effect {
         self.location.set(parameter, None);
         Effect::ReplaceUrl(self.location.to_url())
     }
 
-    pub fn pending_parameters(&self) -> Option<&UrlParameters> {
+    pub(crate) fn pending_parameters(&self) -> Option<&UrlParameters> {
         self.pending_parameters.as_ref()
     }
 
-    pub fn take_pending_parameters(&mut self) -> Option<UrlParameters> {
+    pub(crate) fn take_pending_parameters(&mut self) -> Option<UrlParameters> {
         self.pending_parameters.take()
     }
 
-    pub fn set_pending_parameters(&mut self, parameters: Option<UrlParameters>) {
+    pub(crate) fn set_pending_parameters(&mut self, parameters: Option<UrlParameters>) {
         self.pending_parameters = parameters;
     }
 
-    pub fn errors(&self) -> &[String] {
+    pub(crate) fn errors(&self) -> &[String] {
         &self.errors
     }
 
-    pub fn report_error(&mut self, error: String) {
+    pub(crate) fn report_error(&mut self, error: String) {
         self.errors.push(error);
     }
 
-    pub fn dismiss_errors(&mut self) {
+    pub(crate) fn dismiss_errors(&mut self) {
         self.errors.clear();
     }
 }

@@ -8,7 +8,7 @@ use quorum_sim::SimTime;
 use quorum_words::{Language, tr};
 
 #[derive(Clone, PartialEq, Debug, Default)]
-pub struct UrlParameters {
+pub(crate) struct UrlParameters {
     /// The zero-based lesson step to open.
     pub step: Option<usize>,
     pub seek_to: Option<SimTime>,
@@ -31,7 +31,7 @@ pub struct UrlParameters {
 }
 
 impl UrlParameters {
-    pub fn parse(pairs: impl IntoIterator<Item = (String, String)>) -> UrlParameters {
+    pub(crate) fn parse(pairs: impl IntoIterator<Item = (String, String)>) -> UrlParameters {
         let mut parameters = UrlParameters::default();
         for (name, value) in pairs {
             if let Err(expected) = parameters.parse_parameter(&name, value.trim()) {
@@ -129,7 +129,7 @@ fn suggest_parameter(name: &str) -> Option<&'static str> {
 }
 
 /// Returns the notice that the parameter `name` can't have `value`. `expected` is an example of valid input.
-pub fn invalid_value_error(name: &str, value: &str, expected: &str) -> String {
+pub(crate) fn invalid_value_error(name: &str, value: &str, expected: &str) -> String {
     tr!(
         "embed.mistake",
         name = name,
@@ -156,7 +156,7 @@ fn parse_list<T: Copy>(name: &str, value: &str, known: &[(&str, T)]) -> Result<V
 }
 
 /// Parses decimal seconds, such as `1.5`. It avoids the standard float parser, which would add 10 kB of Wasm.
-pub fn parse_seconds(text: &str) -> Option<SimTime> {
+pub(crate) fn parse_seconds(text: &str) -> Option<SimTime> {
     const MAX_DIGITS: usize = 6;
     let (integer, fraction) = text.split_once('.').unwrap_or((text, "0"));
     let fraction = fraction.get(..MAX_DIGITS).unwrap_or(fraction);

@@ -30,7 +30,7 @@ use quorum_timeline::Session;
 use yew::{AttrValue, Html};
 
 /// The app's root state: the current route, the player, the layout and the state of every tool (UI panel).
-pub struct Page {
+pub(crate) struct Page {
     pub route: &'static dyn Route,
     pub(super) navigator: Navigator,
     pub runs: RunKeeper,
@@ -63,7 +63,7 @@ pub struct Page {
 
 impl Page {
     /// Creates the app state on the workbench route (the full simulator), playing `session`.
-    pub fn new(session: Session) -> Page {
+    pub(crate) fn new(session: Session) -> Page {
         let mut page = Page {
             route: &WorkbenchRoute,
             is_embedded: false,
@@ -89,7 +89,7 @@ impl Page {
     }
 
     /// Handles a message, applies the resulting effects, and refreshes the affected view models.
-    pub fn update(&mut self, message: Message) {
+    pub(crate) fn update(&mut self, message: Message) {
         let (before, route) = (self.player.change_token(), self.route.id());
         self.finish_lesson_rewind();
         let message = self.resolve_control(message);
@@ -238,7 +238,7 @@ impl Page {
     }
 
     /// Handles the messages that were waiting for `chunk`, or records its failure. Call it whenever a download ends.
-    pub fn on_chunk_settled(&mut self, chunk: Chunk) {
+    pub(crate) fn on_chunk_settled(&mut self, chunk: Chunk) {
         if !chunk.is_loaded() {
             return self.chunk_queue.record_failure(chunk);
         }
@@ -259,14 +259,14 @@ impl Page {
     }
 
     /// Queues a call from the host page. Its response is pushed to [`Page::effects`], immediately or later.
-    pub fn enqueue_host_call(&mut self, call: HostCall) {
+    pub(crate) fn enqueue_host_call(&mut self, call: HostCall) {
         self.finish_lesson_rewind();
         self.host_api.enqueue(call, &mut self.chunk_queue);
         self.process_host_calls();
     }
 
     /// Executes the host page's calls in order. They wait for a scenario that is opening, so that they act on it.
-    pub fn process_host_calls(&mut self) {
+    pub(crate) fn process_host_calls(&mut self) {
         while !self.navigator.is_opening_scenario()
             && let Some(step) =
                 self.host_api
@@ -286,7 +286,7 @@ impl Page {
 #[cfg(test)]
 impl Page {
     /// Removes and returns the queued browser effects for which `pick` returns `Some`.
-    pub fn take_effects<T>(&mut self, pick: impl Fn(&Effect) -> Option<T>) -> Vec<T> {
+    pub(crate) fn take_effects<T>(&mut self, pick: impl Fn(&Effect) -> Option<T>) -> Vec<T> {
         let taken = self.effects.iter().filter_map(&pick).collect();
         self.effects.retain(|effect| pick(effect).is_none());
         taken

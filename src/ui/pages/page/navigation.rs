@@ -15,7 +15,7 @@ use quorum_incident_view::IncidentPlayback;
 
 impl Page {
     /// Shows `location`, after *Back*, *Forward* or an edit of the fragment.
-    pub fn open_location(&mut self, location: Location) {
+    pub(crate) fn open_location(&mut self, location: Location) {
         if location == *self.location() {
             return;
         }
@@ -37,7 +37,7 @@ impl Page {
 
     /// Continues a navigation, gives the run its slot, and updates the URL. Call it after every message. Returns whether
     /// to re-render.
-    pub fn sync_navigation(&mut self) -> bool {
+    pub(crate) fn sync_navigation(&mut self) -> bool {
         let target = route_for(self.location().route);
         let has_started = self.navigator.try_start_opening();
         if has_started {
@@ -150,7 +150,7 @@ impl Page {
 
     /// Switches to `route`. If that swaps the simulation run for an incident (a replay of real etcd logs) or vice
     /// versa, playback starts paused.
-    pub fn set_route(&mut self, route: &'static dyn Route) {
+    pub(crate) fn set_route(&mut self, route: &'static dyn Route) {
         if !self.is_on_route(route.id()) {
             self.save_before_leaving();
             self.route.on_leave(self);

@@ -324,7 +324,7 @@ impl Page {
     /// Builds the print view when printing starts, and removes it afterwards. The browser prints the normal page
     /// instead if no simulation run is shown, or if the Wasm chunk for it isn't loaded yet (printing can't wait
     /// for a download).
-    pub fn set_printing(&mut self, is_printing: bool) {
+    pub(crate) fn set_printing(&mut self, is_printing: bool) {
         self.printout = match self.player.policy.exports {
             _ if !is_printing || !self.is_route_loaded() => None,
             Exports::GivenLogs => chunks::lesson::view_exam_sheet(self),

@@ -9,16 +9,16 @@ use crate::ui::tools::Message;
 
 impl Page {
     /// Returns the meaning of the current URL.
-    pub fn location(&self) -> &Location {
+    pub(crate) fn location(&self) -> &Location {
         self.navigator.location()
     }
 
-    pub fn is_on_route(&self, route: RouteId) -> bool {
+    pub(crate) fn is_on_route(&self, route: RouteId) -> bool {
         self.route.id() == route
     }
 
     /// Returns whether keyboard shortcuts have a simulation run or a replay of real etcd logs on screen to act on.
-    pub fn shows_run_or_incident(&self) -> bool {
+    pub(crate) fn shows_run_or_incident(&self) -> bool {
         self.route.info().shows_run || self.player.incident.is_some()
     }
 
@@ -54,14 +54,14 @@ impl Page {
     }
 
     /// Returns whether the console is open, but its Wasm chunk is still on its way.
-    pub fn is_console_loading(&self) -> bool {
+    pub(crate) fn is_console_loading(&self) -> bool {
         self.layout.is_open(ViewId::Console)
             && !Chunk::Console.is_loaded()
             && !self.chunk_queue.has_failed(Chunk::Console)
     }
 
     /// Returns whether screen readers are told of a new status line.
-    pub fn announces_status(&self) -> bool {
+    pub(crate) fn announces_status(&self) -> bool {
         match self.route.info().announcements {
             Announcements::Always => true,
             Announcements::WhilePaused => !self.player.playback.is_playing,
@@ -71,7 +71,7 @@ impl Page {
 
     /// Returns the message that continues a UI panel's background work (such as a search), and the milliseconds to wait
     /// before sending it. Returns `None` if there is no such work.
-    pub fn next_tool_work_message(&self) -> Option<(Message, u32)> {
+    pub(crate) fn next_tool_work_message(&self) -> Option<(Message, u32)> {
         chunks::next_background_message(&self.tools)
     }
 }

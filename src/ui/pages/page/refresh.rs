@@ -15,7 +15,11 @@ const PROMPT_INTERVAL_US: u64 = 300_000;
 impl Page {
     /// Advances playback by `wall_us` of real time, or until `should_stop` returns `true`. Returns the unused time in
     /// microseconds. Call [`Page::refresh_if_due`] afterwards to update the view models.
-    pub fn advance_time_slice(&mut self, wall_us: u64, should_stop: &dyn Fn() -> bool) -> u64 {
+    pub(crate) fn advance_time_slice(
+        &mut self,
+        wall_us: u64,
+        should_stop: &dyn Fn() -> bool,
+    ) -> u64 {
         let rate = self.player.rate();
         if !(rate > 0.0 || self.player.playback.is_on_hold()) {
             return 0;
@@ -49,13 +53,13 @@ impl Page {
     }
 
     /// Recomputes the view models that are due in this animation frame. Returns whether the page needs re-rendering.
-    pub fn refresh_if_due(&mut self) -> bool {
+    pub(crate) fn refresh_if_due(&mut self) -> bool {
         let is_new = self.refresh_view_models(false);
         std::mem::take(&mut self.needs_render) || is_new
     }
 
     /// Recomputes all view models, so that the complete result of an action is visible at once.
-    pub fn refresh(&mut self) {
+    pub(crate) fn refresh(&mut self) {
         self.refresh_view_models(true);
     }
 
@@ -173,7 +177,7 @@ impl Page {
     }
 
     /// Returns how far past the playhead the cluster diagram's animations are precomputed, in simulated microseconds.
-    pub fn lookahead_us(&self) -> u64 {
+    pub(crate) fn lookahead_us(&self) -> u64 {
         if self.player.incident.is_some() {
             return 0;
         }

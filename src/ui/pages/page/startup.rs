@@ -101,7 +101,7 @@ impl Page {
     }
 
     /// Applies the pending URL parameters, once. Call it after the run or lesson that they refer to has loaded.
-    pub fn apply_url_parameters(&mut self) {
+    pub(crate) fn apply_url_parameters(&mut self) {
         let Some(parameters) = self.navigator.take_pending_parameters() else {
             return;
         };

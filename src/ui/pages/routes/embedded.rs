@@ -19,7 +19,7 @@ use crate::ui::tools::{help, log, scenario_bar, share};
 use quorum_words::tr;
 use yew::prelude::*;
 
-pub struct EmbedRoute;
+pub(crate) struct EmbedRoute;
 
 impl EmbedRoute {
     pub(in crate::ui::pages) fn view(page: &Page) -> Html {

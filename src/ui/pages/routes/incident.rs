@@ -13,7 +13,7 @@ use crate::ui::tools::{help, incident, status_line, timeline};
 use quorum_words::{key, tr};
 use yew::prelude::*;
 
-pub struct IncidentRoute;
+pub(crate) struct IncidentRoute;
 
 impl IncidentRoute {
     pub(in crate::ui::pages) fn view(page: &Page) -> Html {

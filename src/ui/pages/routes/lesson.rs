@@ -24,7 +24,7 @@ use yew::prelude::*;
 /// The views that are available in every lesson step, besides the tabs of *Share*.
 const ALWAYS_AVAILABLE_VIEWS: [ViewId; 3] = [ViewId::Stage, ViewId::Help, ViewId::Why];
 
-pub struct LessonRoute;
+pub(crate) struct LessonRoute;
 
 impl LessonRoute {
     pub(in crate::ui::pages) fn view(page: &Page) -> Html {

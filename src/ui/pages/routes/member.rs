@@ -15,7 +15,7 @@ use quorum_view::commands::CommandTarget;
 use quorum_words::tr;
 use yew::prelude::*;
 
-pub struct MemberRoute;
+pub(crate) struct MemberRoute;
 
 impl MemberRoute {
     pub(in crate::ui::pages) fn view(page: &Page) -> Html {

@@ -10,15 +10,15 @@ mod playground;
 mod submissions;
 mod workbench;
 
-pub use embedded::EmbedRoute;
-pub use incident::IncidentRoute;
-pub use lesson::LessonRoute;
+pub(crate) use embedded::EmbedRoute;
+pub(crate) use incident::IncidentRoute;
+pub(crate) use lesson::LessonRoute;
 pub(crate) use log_editor::LogEditorRoute;
-pub use member::MemberRoute;
+pub(crate) use member::MemberRoute;
 pub(crate) use notes::NotesRoute;
-pub use playground::PlaygroundRoute;
-pub use submissions::SubmissionsRoute;
-pub use workbench::WorkbenchRoute;
+pub(crate) use playground::PlaygroundRoute;
+pub(crate) use submissions::SubmissionsRoute;
+pub(crate) use workbench::WorkbenchRoute;
 
 use super::Page;
 use crate::ui::player::{Chunk, Policy, ViewId};
@@ -46,7 +46,7 @@ pub(crate) fn route_for(id: RouteId) -> &'static dyn Route {
 
 /// The route on which a requested view (panel) opens.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-pub enum TargetRoute {
+pub(crate) enum TargetRoute {
     ThisRoute,
     /// The app switches to the workbench (the full simulator), which has every view.
     Workbench,
@@ -56,7 +56,7 @@ pub enum TargetRoute {
 
 /// The way in which a route saves and resumes its run.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-pub enum Persistence {
+pub(crate) enum Persistence {
     /// All branches and the playhead. If the URL names no run, the one in this slot opens.
     WholeRun(RunSlot),
     /// The current branch and the playground's state, from the user's first action on.
@@ -65,14 +65,14 @@ pub enum Persistence {
 
 /// The times at which screen readers are told of a new status line.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-pub enum Announcements {
+pub(crate) enum Announcements {
     Always,
     WhilePaused,
     Never,
 }
 
 /// The facts about a route that don't depend on the app's state.
-pub struct RouteInfo {
+pub(crate) struct RouteInfo {
     pub id: RouteId,
     /// The Wasm chunk that must be loaded before `view` can be called.
     pub chunk: Chunk,
@@ -124,7 +124,7 @@ impl RouteInfo {
 }
 
 /// A top-level screen of the app, such as the workbench or a lesson. Routes have no state: they all share one [`Page`].
-pub trait Route: Sync {
+pub(crate) trait Route: Sync {
     fn info(&self) -> &RouteInfo;
 
     /// Returns the behaviour that the route asks of the tools.
@@ -194,7 +194,7 @@ pub trait Route: Sync {
 }
 
 impl dyn Route {
-    pub fn id(&self) -> RouteId {
+    pub(crate) fn id(&self) -> RouteId {
         self.info().id
     }
 }

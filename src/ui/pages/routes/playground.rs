@@ -29,7 +29,7 @@ use yew::prelude::*;
 /// The largest cluster whose roles and terms fit beside the log in a text column.
 const MAX_MEMBERS_BESIDE_LOG: usize = 6;
 
-pub struct PlaygroundRoute {
+pub(crate) struct PlaygroundRoute {
     info: RouteInfo,
     slot: RunSlot,
     /// The route for the views that the playground lacks.
@@ -37,12 +37,12 @@ pub struct PlaygroundRoute {
 }
 
 impl PlaygroundRoute {
-    pub const HOME: PlaygroundRoute = PlaygroundRoute {
+    pub(crate) const HOME: PlaygroundRoute = PlaygroundRoute {
         info: PlaygroundRoute::info_for(RouteId::Home),
         slot: RunSlot::Home,
         other_views: TargetRoute::Workbench,
     };
-    pub const STANDALONE: PlaygroundRoute = PlaygroundRoute {
+    pub(crate) const STANDALONE: PlaygroundRoute = PlaygroundRoute {
         info: PlaygroundRoute::info_for(RouteId::Playground),
         slot: RunSlot::Standalone,
         other_views: TargetRoute::Unavailable,

@@ -10,7 +10,7 @@ use crate::ui::tools::submissions;
 use quorum_words::key;
 use yew::prelude::*;
 
-pub struct SubmissionsRoute;
+pub(crate) struct SubmissionsRoute;
 
 impl SubmissionsRoute {
     pub(in crate::ui::pages) fn view(page: &Page) -> Html {

@@ -23,7 +23,7 @@ use quorum_raft::NodeId;
 use quorum_words::tr;
 use yew::prelude::*;
 
-pub struct WorkbenchRoute;
+pub(crate) struct WorkbenchRoute;
 
 impl WorkbenchRoute {
     pub(in crate::ui::pages) fn view(page: &Page) -> Html {

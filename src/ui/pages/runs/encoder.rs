@@ -12,7 +12,7 @@ use crate::ui::storage::{LessonOrigin, StoredConsole, run_checksum};
 use crate::ui::tools::Tools;
 
 /// The parts of the page that are saved with a run.
-pub struct RunEncoder<'a> {
+pub(crate) struct RunEncoder<'a> {
     persistence: Persistence,
     player: &'a Player,
     /// The run's playback state, even while an incident is shown instead.
@@ -23,7 +23,7 @@ pub struct RunEncoder<'a> {
 }
 
 impl<'a> RunEncoder<'a> {
-    pub fn new(
+    pub(crate) fn new(
         route: &dyn Route,
         player: &'a Player,
         hidden_scene: &'a HiddenScene,
@@ -45,7 +45,7 @@ impl<'a> RunEncoder<'a> {
     }
 
     /// Returns the run's position. `code` is the encoded run, or just its checksum.
-    pub fn position(&self, code: &str) -> SavedPosition {
+    pub(crate) fn position(&self, code: &str) -> SavedPosition {
         let (session, playback) = (&self.player.session, self.playback);
         let current = session.current_branch();
         let branch_index = session.branches().position(|branch| branch.id == current);

@@ -6,7 +6,7 @@ use crate::ui::storage::{LessonOrigin, RunActions, RunSlot, RunStore, StoredCons
 use quorum_words::{Key, key};
 
 /// The run on screen.
-pub trait ShownRun {
+pub(crate) trait ShownRun {
     /// Returns the run's player, whose policy names the route's slot.
     fn player(&self) -> &Player;
 
@@ -21,7 +21,7 @@ pub trait ShownRun {
 
 /// The consequences of a save that the user must see.
 #[derive(Default)]
-pub struct SaveReport {
+pub(crate) struct SaveReport {
     /// One of the user's runs that has left its slot, and the sentence about it.
     pub reopen_offer: Option<(StoredRun, Key)>,
     /// Whether [`RunKeeper::warning`] has changed.
@@ -34,7 +34,7 @@ pub struct SaveReport {
 
 /// The state of the current run in storage. It tells runs apart by [`Player::run_generation`].
 #[derive(Default)]
-pub struct RunKeeper {
+pub(crate) struct RunKeeper {
     store: RunStore,
     /// Whether the app is in an iframe.
     is_framed: bool,
@@ -56,7 +56,7 @@ pub struct RunKeeper {
 }
 
 impl RunKeeper {
-    pub fn new(store: RunStore, is_framed: bool) -> RunKeeper {
+    pub(crate) fn new(store: RunStore, is_framed: bool) -> RunKeeper {
         RunKeeper {
             store,
             is_framed,
@@ -64,26 +64,26 @@ impl RunKeeper {
         }
     }
 
-    pub fn record_user_action(&mut self, player: &Player) {
+    pub(crate) fn record_user_action(&mut self, player: &Player) {
         self.user_generation = Some(player.run_generation());
     }
 
-    pub fn has_user_actions(&self, player: &Player) -> bool {
+    pub(crate) fn has_user_actions(&self, player: &Player) -> bool {
         self.user_generation == Some(player.run_generation())
     }
 
     /// Records that the URL alone would give the current run again.
-    pub fn mark_as_initial(&mut self, player: &Player) {
+    pub(crate) fn mark_as_initial(&mut self, player: &Player) {
         self.initial_generation = player.run_generation();
     }
 
     /// Returns whether this is the run with which the app started, and the user hasn't acted in it.
-    pub fn is_initial_run(&self, player: &Player) -> bool {
+    pub(crate) fn is_initial_run(&self, player: &Player) -> bool {
         player.run_generation() == self.initial_generation && !self.has_user_actions(player)
     }
 
     /// Returns the slot in which the current run was last saved.
-    pub fn claimed_slot(&self, player: &Player) -> Option<RunSlot> {
+    pub(crate) fn claimed_slot(&self, player: &Player) -> Option<RunSlot> {
         let (slot, generation) = self.claim?;
         (generation == player.run_generation()).then_some(slot)
     }
@@ -95,58 +95,58 @@ impl RunKeeper {
     }
 
     /// Returns whether the route has a slot that doesn't hold the current run yet.
-    pub fn needs_claim(&self, player: &Player) -> bool {
+    pub(crate) fn needs_claim(&self, player: &Player) -> bool {
         player.policy.storage.is_some() && self.active_slot(player).is_none()
     }
 
     /// Returns whether a reload depends on storage alone. An iframe gets its first URL again when its host page reloads.
-    pub fn resumes_from_storage(&self, player: &Player) -> bool {
+    pub(crate) fn resumes_from_storage(&self, player: &Player) -> bool {
         !self.is_framed && player.policy.storage != Some(RunSlot::Transient)
     }
 
-    pub fn is_persistent(&self, slot: RunSlot) -> bool {
+    pub(crate) fn is_persistent(&self, slot: RunSlot) -> bool {
         self.store.is_persistent(slot)
     }
 
     /// Returns whether a run with user actions is only in memory.
-    pub fn has_failed(&self) -> bool {
+    pub(crate) fn has_failed(&self) -> bool {
         self.store.has_failed()
     }
 
     /// Returns the reason why the last write failed, if it did.
-    pub fn warning(&self) -> Option<Key> {
+    pub(crate) fn warning(&self) -> Option<Key> {
         self.warning
     }
 
-    pub fn has_unsaved_actions(&self, player: &Player) -> bool {
+    pub(crate) fn has_unsaved_actions(&self, player: &Player) -> bool {
         self.active_slot(player).is_some() && self.saved_edits != player.session.edits()
     }
 
     /// Returns the current run as it was last saved.
-    pub fn saved_actions(&self) -> Option<&RunActions> {
+    pub(crate) fn saved_actions(&self) -> Option<&RunActions> {
         self.last_saved.as_ref().map(|(_, actions)| actions)
     }
 
-    pub fn recent(&self) -> Vec<StoredRun> {
+    pub(crate) fn recent(&self) -> Vec<StoredRun> {
         self.store.recent()
     }
 
-    pub fn load(&self, slot: RunSlot) -> Option<StoredRun> {
+    pub(crate) fn load(&self, slot: RunSlot) -> Option<StoredRun> {
         self.store.load(slot)
     }
 
-    pub fn last_lesson_step(&self) -> Option<LessonOrigin> {
+    pub(crate) fn last_lesson_step(&self) -> Option<LessonOrigin> {
         self.store.last_lesson_step()
     }
 
     /// Deletes the stored runs of the lesson on screen, whose work has been cleared.
-    pub fn remove_cleared(&mut self, player: &Player) {
+    pub(crate) fn remove_cleared(&mut self, player: &Player) {
         self.store
             .remove_cleared(&RunActions::new(player.session.save()));
     }
 
     /// Returns the user's run in the workbench's slot, if the current run would replace it there and add nothing.
-    pub fn better_workbench_run(&self, player: &Player) -> Option<StoredRun> {
+    pub(crate) fn better_workbench_run(&self, player: &Player) -> Option<StoredRun> {
         if self.claimed_slot(player) == player.policy.storage {
             return None;
         }
@@ -160,21 +160,25 @@ impl RunKeeper {
     }
 
     /// Keeps `run` while it is being replayed.
-    pub fn begin_opening(&mut self, run: StoredRun) {
+    pub(crate) fn begin_opening(&mut self, run: StoredRun) {
         self.opening = Some(run);
     }
 
-    pub fn end_opening(&mut self) -> Option<StoredRun> {
+    pub(crate) fn end_opening(&mut self) -> Option<StoredRun> {
         self.opening.take()
     }
 
     /// Moves a run that can't be opened from its slot to *Recent runs*.
-    pub fn move_to_recent(&mut self, run: &StoredRun) {
+    pub(crate) fn move_to_recent(&mut self, run: &StoredRun) {
         self.store.move_to_recent(run);
     }
 
     /// Gives the route's slot to the current run. Unless `saves_initial_run`, the first run waits for an action.
-    pub fn claim_slot(&mut self, run: &impl ShownRun, saves_initial_run: bool) -> SaveReport {
+    pub(crate) fn claim_slot(
+        &mut self,
+        run: &impl ShownRun,
+        saves_initial_run: bool,
+    ) -> SaveReport {
         let player = run.player();
         let Some(slot) = player.policy.storage else {
             return SaveReport::default();
@@ -212,7 +216,7 @@ impl RunKeeper {
     }
 
     /// Saves the run's actions and its playback state, as far as they have changed.
-    pub fn save(&mut self, run: &impl ShownRun) -> SaveReport {
+    pub(crate) fn save(&mut self, run: &impl ShownRun) -> SaveReport {
         let Some(slot) = self.active_slot(run.player()) else {
             return SaveReport::default();
         };
@@ -242,14 +246,14 @@ impl RunKeeper {
     }
 
     /// Writes the whole run, after it was too large and has been reverted.
-    pub fn save_again(&mut self, run: &impl ShownRun) -> SaveReport {
+    pub(crate) fn save_again(&mut self, run: &impl ShownRun) -> SaveReport {
         let slot = self.active_slot(run.player());
         slot.map(|slot| self.write(run, slot, false))
             .unwrap_or_default()
     }
 
     /// Saves the run, and gives *Recent runs* its last moment too.
-    pub fn save_before_leaving(&mut self, run: &impl ShownRun) -> SaveReport {
+    pub(crate) fn save_before_leaving(&mut self, run: &impl ShownRun) -> SaveReport {
         let report = self.save(run);
         if let Some((stored, _)) = &self.last_saved
             && stored.has_user_actions
@@ -261,7 +265,7 @@ impl RunKeeper {
     }
 
     /// Writes unsaved actions over the run's last saved version, without changing the keeper.
-    pub fn flush_actions(&self, run: &impl ShownRun) {
+    pub(crate) fn flush_actions(&self, run: &impl ShownRun) {
         if let Some((last, _)) = &self.last_saved
             && self.has_unsaved_actions(run.player())
             && let stored = self.to_stored_run(run, last.slot)

@@ -4,7 +4,10 @@ use quorum_timeline::{BranchId, MAX_BRANCHES, Position, Session};
 
 /// Deletes the oldest unnamed branches while there are too many, and returns the name of the last. The current branch and
 /// `needed` stay.
-pub fn drop_excess_branches(session: &mut Session, needed: Option<BranchId>) -> Option<String> {
+pub(crate) fn drop_excess_branches(
+    session: &mut Session,
+    needed: Option<BranchId>,
+) -> Option<String> {
     let mut dropped = None;
     while session.branches().nth(MAX_BRANCHES).is_some() {
         let kept = [Some(session.current_branch()), needed];
@@ -22,14 +25,14 @@ pub fn drop_excess_branches(session: &mut Session, needed: Option<BranchId>) -> 
 
 /// The extent of a run at a save.
 #[derive(Clone, Copy)]
-pub struct SavePoint {
+pub(crate) struct SavePoint {
     branch: BranchId,
     end: Position,
     newest_branch: Option<BranchId>,
 }
 
 impl SavePoint {
-    pub fn of(session: &Session) -> SavePoint {
+    pub(crate) fn of(session: &Session) -> SavePoint {
         SavePoint {
             branch: session.current_branch(),
             end: session.end(),
@@ -38,7 +41,7 @@ impl SavePoint {
     }
 
     /// Deletes the branches and the actions that are newer than this point. Returns `None` if its branch is gone.
-    pub fn revert(self, session: &mut Session) -> Option<()> {
+    pub(crate) fn revert(self, session: &mut Session) -> Option<()> {
         let branches: Vec<_> = session.branches().collect();
         let saved = branches.iter().find(|it| it.id == self.branch)?;
         session.switch_branch(saved.id).ok()?;

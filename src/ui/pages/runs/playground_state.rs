@@ -10,7 +10,12 @@ use quorum_script::BlockView;
 use quorum_timeline::Session;
 use quorum_view::playground::supports_session;
 
-pub fn encode(tools: &Tools, layout: &Layout, player: &Player, location: &Location) -> String {
+pub(crate) fn encode(
+    tools: &Tools,
+    layout: &Layout,
+    player: &Player,
+    location: &Location,
+) -> String {
     let mut saved = SavedState::capture(&tools.playground, &tools.client.settings, player);
     if let Some(name) = tools.experiments.active_name(player) {
         saved.set("experiment", &name);
@@ -30,7 +35,7 @@ pub fn encode(tools: &Tools, layout: &Layout, player: &Player, location: &Locati
 }
 
 /// Returns whether `location` resumes the playground's stored `run`, instead of asking for another.
-pub fn belongs_to(run: &StoredRun, location: &Location) -> bool {
+pub(crate) fn belongs_to(run: &StoredRun, location: &Location) -> bool {
     if run.slot == RunSlot::Home {
         return location.run_fragment().is_some()
             || !location.has(Parameter::Experiment) && !location.has(Parameter::Paper);
@@ -41,14 +46,18 @@ pub fn belongs_to(run: &StoredRun, location: &Location) -> bool {
 
 /// Returns whether the playground continues `session`. It doesn't if the run uses features that it has no controls for,
 /// or if the user had the run in the workbench and can return there.
-pub fn can_adopt(session: &Session, stored: Option<&StoredRun>, is_standalone: bool) -> bool {
+pub(crate) fn can_adopt(
+    session: &Session,
+    stored: Option<&StoredRun>,
+    is_standalone: bool,
+) -> bool {
     let is_from_workbench =
         stored.is_some_and(|run| matches!(run.slot, RunSlot::Workbench | RunSlot::Lesson));
     (is_standalone || !is_from_workbench) && supports_session(session)
 }
 
 /// Prepares the playground for the run that has just been opened, from `stored` or else from a link or a file.
-pub fn restore(
+pub(crate) fn restore(
     stored: Option<&StoredRun>,
     is_standalone: bool,
     tools: &mut Tools,

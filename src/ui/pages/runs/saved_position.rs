@@ -12,7 +12,7 @@ const AUTO_SPEED_TOKEN: &str = "auto";
 
 /// The playhead, branch and playback state of a saved simulation run.
 #[derive(Clone, PartialEq, Eq, Debug)]
-pub struct SavedPosition {
+pub(crate) struct SavedPosition {
     /// The [`run_checksum`] of the encoded run. The run and its position are saved at different times, so they may not
     /// match.
     pub run_checksum: String,
@@ -28,7 +28,7 @@ pub struct SavedPosition {
 
 impl SavedPosition {
     /// Gives `playback` the saved speed, and starts or pauses it.
-    pub fn restore_playback(&self, playback: &mut Playback) {
+    pub(crate) fn restore_playback(&self, playback: &mut Playback) {
         playback.is_playing = self.is_playing;
         match self.speed_index {
             Some(index) => playback.set_speed(Speed::from_index(index)),
@@ -36,7 +36,7 @@ impl SavedPosition {
         }
     }
 
-    pub fn to_text(&self) -> String {
+    pub(crate) fn to_text(&self) -> String {
         let (playhead, end) = (self.playhead, self.branch_end);
         let positions = [playhead.step, playhead.time.0, end.step, end.time.0];
         let positions = positions.map(|number| number.to_string()).join(" ");
@@ -54,7 +54,7 @@ impl SavedPosition {
     }
 
     /// Parses the output of [`SavedPosition::to_text`]. Returns `None` if the text is malformed.
-    pub fn from_text(text: &str) -> Option<SavedPosition> {
+    pub(crate) fn from_text(text: &str) -> Option<SavedPosition> {
         let fields: Vec<&str> = text.split(' ').collect();
         let number = |field_index: usize| fields.get(field_index)?.parse::<u64>().ok();
         let index = |field_index: usize| usize::try_from(number(field_index)?).ok();
@@ -87,12 +87,12 @@ impl SavedPosition {
     }
 
     /// Returns whether this position was saved for the encoded run `code`.
-    pub fn belongs_to(&self, code: &str) -> bool {
+    pub(crate) fn belongs_to(&self, code: &str) -> bool {
         self.run_checksum == run_checksum(code)
     }
 
     /// Moves `saved`, the run decoded from `code`, to this position. Does nothing if the position is for another run.
-    pub fn apply_to_run(&self, code: &str, saved: &mut Saved) {
+    pub(crate) fn apply_to_run(&self, code: &str, saved: &mut Saved) {
         if !self.belongs_to(code) {
             return;
         }
@@ -106,7 +106,7 @@ impl SavedPosition {
 
 /// Decodes a saved simulation run and moves its playhead to `last_position`. If the run would then be too long to
 /// replay, the playhead stays at the position encoded in `code`: the user's last action.
-pub fn decode_saved_run(
+pub(crate) fn decode_saved_run(
     code: &str,
     last_position: Option<&SavedPosition>,
 ) -> Result<Saved, OpenError> {
@@ -119,7 +119,7 @@ pub fn decode_saved_run(
 }
 
 /// Decodes a stored run at its last playhead.
-pub fn decode_stored_run(run: &StoredRun) -> Result<Saved, OpenError> {
+pub(crate) fn decode_stored_run(run: &StoredRun) -> Result<Saved, OpenError> {
     decode_saved_run(&run.code, SavedPosition::from_text(&run.state).as_ref())
 }
 

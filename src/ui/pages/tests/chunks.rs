@@ -96,11 +96,6 @@ fn loading_a_chunk_loads_exactly_those_that_it_needs() {
         ("incident", "core controls lesson workbench export incident"),
         ("console", "core controls console"),
         ("translations", "core translations"),
-        // The names of earlier releases.
-        ("explore", "core controls"),
-        ("logs", "core controls"),
-        ("editor", "core controls lesson"),
-        ("teacher", "core controls lesson workbench"),
     ] {
         Chunk::unload_all();
         futures::executor::block_on(Chunk::from_name(name).unwrap().load());

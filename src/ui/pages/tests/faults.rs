@@ -190,7 +190,7 @@ fn message_in_flight_can_be_selected_held_and_delivered() {
     while page.player.frame().messages_in_flight.is_empty() {
         page.send(Time::Step(StepFilter::Step, true));
     }
-    page.send(stage::Message::SelectNextMessage);
+    page.send(stage::Message::SelectNextInFlight);
     assert!(page.tools.cards.target().is_some() && page.player.selected_message().is_some());
     assert!(!page.dom().has(".flight.held"));
     let hold = PlayerMessage::RunCommand(Command::HoldMessage, ViewId::Stage);

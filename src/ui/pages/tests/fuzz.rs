@@ -258,7 +258,7 @@ impl Fuzzer {
 
     fn stage_message(&mut self) -> Message {
         let message = match self.between(8, 18) {
-            8 => stage::Message::SelectNextMessage,
+            8 => stage::Message::SelectNextInFlight,
             9 => stage::Message::SelectNextLink,
             10 => stage::Message::Split(self.members(), self.members()),
             11 => stage::Message::MovePartitionLine {

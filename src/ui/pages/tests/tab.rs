@@ -8,7 +8,7 @@ use std::collections::BTreeMap;
 use std::ops::{Deref, DerefMut};
 
 #[derive(Default)]
-pub struct FakeStorage {
+pub(crate) struct FakeStorage {
     items: RefCell<BTreeMap<String, String>>,
     /// Whether values can no longer grow.
     pub is_full: Cell<bool>,
@@ -16,7 +16,7 @@ pub struct FakeStorage {
 }
 
 impl FakeStorage {
-    pub fn insert(&self, key: &str, value: &str) {
+    pub(crate) fn insert(&self, key: &str, value: &str) {
         assert!(self.set(key, value));
     }
 }
@@ -45,12 +45,12 @@ impl StorageArea for FakeStorage {
 }
 
 /// Returns a time that is a minute later at each call.
-pub fn fake_clock() -> u64 {
+pub(crate) fn fake_clock() -> u64 {
     thread_local!(static NOW: Cell<u64> = const { Cell::new(1_800_000_000_000) });
     NOW.replace(NOW.get() + 60_000)
 }
 
-pub struct Tab {
+pub(crate) struct Tab {
     pub page: Page,
     pub session: Rc<FakeStorage>,
     pub local: Rc<FakeStorage>,
@@ -74,11 +74,11 @@ impl DerefMut for Tab {
 }
 
 impl Tab {
-    pub fn open(url: &str) -> Tab {
+    pub(crate) fn open(url: &str) -> Tab {
         Tab::with_storage(url, Rc::default())
     }
 
-    pub fn with_storage(url: &str, local: Rc<FakeStorage>) -> Tab {
+    pub(crate) fn with_storage(url: &str, local: Rc<FakeStorage>) -> Tab {
         let mut tab = Tab {
             page: new_page(1),
             session: Rc::default(),
@@ -90,12 +90,12 @@ impl Tab {
         tab
     }
 
-    pub fn url(&self) -> &str {
+    pub(crate) fn url(&self) -> &str {
         &self.history[self.index].0
     }
 
     /// Loads the document, without waiting for a long run to open.
-    pub fn start_loading(&mut self, url: &str) {
+    pub(crate) fn start_loading(&mut self, url: &str) {
         self.page.retry_saving();
         self.page.save_before_leaving();
         self.history[self.index].0 = url.into();
@@ -104,19 +104,19 @@ impl Tab {
         self.page.sync_navigation();
     }
 
-    pub fn reload(&mut self) {
+    pub(crate) fn reload(&mut self) {
         let url = self.url().to_owned();
         self.start_loading(&url);
         self.finish();
     }
 
-    pub fn follow_link(&mut self, url: &str) {
+    pub(crate) fn follow_link(&mut self, url: &str) {
         self.push(url.into(), self.index + 1);
         self.reload();
     }
 
     /// Goes back (-1) or forward (1), if there is such an entry.
-    pub fn go(&mut self, offset: isize) {
+    pub(crate) fn go(&mut self, offset: isize) {
         let document = self.history[self.index].1;
         self.index = self
             .index
@@ -130,36 +130,36 @@ impl Tab {
         self.finish();
     }
 
-    pub fn send(&mut self, message: impl Into<Message>) {
+    pub(crate) fn send(&mut self, message: impl Into<Message>) {
         self.page.send(message);
         self.finish();
     }
 
     /// Delivers the event that another tab has written to local storage.
-    pub fn sync(&mut self) {
+    pub(crate) fn sync(&mut self) {
         self.page.sync_saved_work();
         self.page.sync_navigation();
         self.finish();
     }
 
-    pub fn press(&mut self, button: &str) {
+    pub(crate) fn press(&mut self, button: &str) {
         self.send(button_message(button).unwrap());
     }
 
-    pub fn write(&mut self, value: &str) {
+    pub(crate) fn write(&mut self, value: &str) {
         self.send(Client::SetValue(A, value.into()));
         self.press("write-a");
         self.advance(100_000);
     }
 
-    pub fn new_cluster(&mut self, members: usize) {
+    pub(crate) fn new_cluster(&mut self, members: usize) {
         self.send(toggle(ViewId::Settings));
         self.send(settings::Message::SetMembers(members.to_string()));
         self.send(settings::Message::Start);
     }
 
     /// Returns whether the list of requests has a write of `value`.
-    pub fn shows(&self, value: &str) -> bool {
+    pub(crate) fn shows(&self, value: &str) -> bool {
         self.tools
             .client
             .rows
@@ -167,12 +167,12 @@ impl Tab {
             .any(|it| it.assignment.as_ref().is_some_and(|it| it.1 == value))
     }
 
-    pub fn has_notice(&self) -> bool {
+    pub(crate) fn has_notice(&self) -> bool {
         self.dom().has_text(".run-notice button", "Reopen")
     }
 
     /// Opens *Share*, and returns the labels under *Recent runs*.
-    pub fn recent_labels(&mut self) -> Vec<String> {
+    pub(crate) fn recent_labels(&mut self) -> Vec<String> {
         self.send(Navigation::OpenView(ViewId::File));
         let labels = self.dom().texts(".recent-runs span");
         self.send(Navigation::CloseView(ViewId::File));

@@ -18,12 +18,12 @@ const SMALL_STAGE_QUERY: &str = "(width < 75em), (height < 36em)";
 const SMALL_WINDOW_QUERY: &str = "(width < 40em), (height < 26em)";
 
 /// Returns whether the route has an inspector for the selection.
-pub fn has_inspector(page: &Page) -> bool {
+pub(crate) fn has_inspector(page: &Page) -> bool {
     page.player.policy.cards == CardPlacement::StageOrInspector
 }
 
 /// Returns whether selecting `target` opens a card. An open inspector shows the same, and more.
-pub fn has_card(page: &Page, target: CommandTarget) -> bool {
+pub(crate) fn has_card(page: &Page, target: CommandTarget) -> bool {
     let world = page.player.session.world();
     let has_actions = match target {
         CommandTarget::Client(id) if id.is_kubernetes_client() => target.is_worker_node(),
@@ -42,7 +42,7 @@ pub fn has_card(page: &Page, target: CommandTarget) -> bool {
 }
 
 /// Returns whether the open card is beside or below the stage, and not on it.
-pub fn has_docked_card(page: &Page) -> bool {
+pub(crate) fn has_docked_card(page: &Page) -> bool {
     let placement = page.player.policy.cards;
     page.tools.cards.target().is_some_and(|target| {
         target == CommandTarget::Network
@@ -59,7 +59,7 @@ pub fn has_docked_card(page: &Page) -> bool {
     })
 }
 
-pub fn card_for_stage(page: &Page) -> Option<stage::OpenCard> {
+pub(crate) fn card_for_stage(page: &Page) -> Option<stage::OpenCard> {
     Some(stage::OpenCard {
         target: page.tools.cards.target()?,
         content: (!has_docked_card(page))
@@ -69,12 +69,12 @@ pub fn card_for_stage(page: &Page) -> Option<stage::OpenCard> {
     })
 }
 
-pub fn view_docked_card(page: &Page) -> Option<Html> {
+pub(crate) fn view_docked_card(page: &Page) -> Option<Html> {
     has_docked_card(page).then(|| chunks::controls::view_card(page))?
 }
 
 /// Renders the open card with this route's additions.
-pub fn view_card(page: &Page) -> Option<Html> {
+pub(crate) fn view_card(page: &Page) -> Option<Html> {
     let lesson = &page.tools.lesson;
     let extra_buttons = html! {
         <>

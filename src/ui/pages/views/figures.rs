@@ -8,7 +8,7 @@ use quorum_view::commands::CommandTarget;
 use yew::prelude::*;
 
 /// Renders the view that has the stage. `ring` renders the ring.
-pub fn view_figure_or(page: &Page, ring: impl FnOnce() -> Html) -> Html {
+pub(crate) fn view_figure_or(page: &Page, ring: impl FnOnce() -> Html) -> Html {
     match page.shown_view() {
         ViewId::Sequence => {
             view_when_loaded(page, Chunk::Workbench, chunks::workbench::view_sequence)
@@ -21,7 +21,7 @@ pub fn view_figure_or(page: &Page, ring: impl FnOnce() -> Html) -> Html {
 }
 
 /// Renders the *Logs* view, the *States* view or the quorum table. `has_question` hides what could give away an answer.
-pub fn view_figure(page: &Page, has_question: bool) -> Html {
+pub(crate) fn view_figure(page: &Page, has_question: bool) -> Html {
     let (tools, player) = (&page.tools, &page.player);
     let open_member = match tools.cards.target() {
         Some(CommandTarget::Member(id)) => Some(id),

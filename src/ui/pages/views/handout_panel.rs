@@ -19,7 +19,7 @@ const PADDING: f64 = 14.0;
 const CAPTION_FONT_SIZE: f64 = 18.0;
 const OUTCOME_FONT_SIZE: f64 = 15.0;
 
-pub fn view_panel(handout: &Handout, panel: &HandoutPanel) -> Html {
+pub(crate) fn view_panel(handout: &Handout, panel: &HandoutPanel) -> Html {
     let shows_logs = panel.view == BlockView::Logs;
     let player = Player::of_block(handout.session_of(panel), &handout.usage, shows_logs);
     let number = panel.number.map(|it| format!("{it}. ")).unwrap_or_default();

@@ -7,7 +7,7 @@ use quorum_script::BlockView;
 use yew::prelude::*;
 
 /// Renders the view of `options`, or the log that goes beside the ring.
-pub fn view_figure(player: &Player, size: (f64, f64), options: FrameOptions) -> Html {
+pub(crate) fn view_figure(player: &Player, size: (f64, f64), options: FrameOptions) -> Html {
     match options.view {
         BlockView::States => figures::view_states_still(player, size),
         BlockView::Sequence => sequence::view_for_image(player, size, options.step, options.window),

@@ -21,7 +21,7 @@ const FONT_SIZE: f64 = 17.0;
 const LOG_WIDTH: f64 = 344.0;
 const LOG_MARGIN: f64 = 8.0;
 
-pub struct ImageDrawings;
+pub(crate) struct ImageDrawings;
 
 impl Drawings for ImageDrawings {
     fn frame(player: &Player, options: FrameOptions) -> Html {

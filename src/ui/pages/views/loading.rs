@@ -10,7 +10,7 @@ use quorum_words::tr;
 use yew::prelude::*;
 
 /// Calls `render` if `chunk` is loaded, and otherwise renders a loading placeholder.
-pub fn view_when_loaded(page: &Page, chunk: Chunk, render: fn(&Page) -> Html) -> Html {
+pub(crate) fn view_when_loaded(page: &Page, chunk: Chunk, render: fn(&Page) -> Html) -> Html {
     if chunk.is_loaded() {
         render(page)
     } else {
@@ -19,7 +19,7 @@ pub fn view_when_loaded(page: &Page, chunk: Chunk, render: fn(&Page) -> Html) ->
 }
 
 /// Renders the loading banner while the route or a deferred message waits for a Wasm chunk.
-pub fn view_loading_banner(page: &Page) -> Html {
+pub(crate) fn view_loading_banner(page: &Page) -> Html {
     let chunks = blocking_chunks(page);
     html! {
         if !chunks.is_empty() {

@@ -1,15 +1,15 @@
 //! The parts of the page that several routes share. They compose the views of tools, and only read the `Page`.
 
-pub mod cards;
-pub mod figures;
+pub(crate) mod cards;
+pub(crate) mod figures;
 mod handout_panel;
 mod image_figure;
 pub(super) mod image_frame;
-pub mod loading;
-pub mod logs;
-pub mod panels;
-pub mod printout;
-pub mod root;
-pub mod sharing;
-pub mod stage_area;
-pub mod title;
+pub(crate) mod loading;
+pub(crate) mod logs;
+pub(crate) mod panels;
+pub(crate) mod printout;
+pub(crate) mod root;
+pub(crate) mod sharing;
+pub(crate) mod stage_area;
+pub(crate) mod title;

@@ -9,12 +9,12 @@ use crate::ui::tools::{client, recent_runs, stage, status_line};
 use quorum_words::tr;
 use yew::prelude::*;
 
-pub fn view_stage(page: &Page) -> Html {
+pub(crate) fn view_stage(page: &Page) -> Html {
     stage::view(&page.player, card_for_stage(page), false)
 }
 
 /// Renders the cluster with its status line, and the `panels` beside or below it. `styles/bench.css` arranges them.
-pub fn view_stage_grid(page: &Page, stage: Html, classes: Classes, panels: Html) -> Html {
+pub(crate) fn view_stage_grid(page: &Page, stage: Html, classes: Classes, panels: Html) -> Html {
     let card = view_docked_card(page);
     html! {
         <div class="bench">
@@ -30,16 +30,16 @@ pub fn view_stage_grid(page: &Page, stage: Html, classes: Classes, panels: Html)
     }
 }
 
-pub fn view_run_notice(page: &Page) -> Html {
+pub(crate) fn view_run_notice(page: &Page) -> Html {
     recent_runs::view_notice(&page.tools.recent_runs)
 }
 
-pub fn view_console(page: &Page) -> Html {
+pub(crate) fn view_console(page: &Page) -> Html {
     view_when_loaded(page, Chunk::Console, chunks::console::view)
 }
 
 /// Renders the client and its requests. `has_question` hides details that would give away a quiz answer.
-pub fn view_client(page: &Page, commands: client::Commands, has_question: bool) -> Html {
+pub(crate) fn view_client(page: &Page, commands: client::Commands, has_question: bool) -> Html {
     let playback = &page.player.playback;
     // The rate is higher while idle time is skipped, but then there is nothing to read.
     let rate = playback.rate().min(playback.speed.us_per_ms());
@@ -55,7 +55,7 @@ pub fn view_client(page: &Page, commands: client::Commands, has_question: bool) 
 
 /// Renders the explanation that a *Why?* button opens, as an inline section. It is for lessons and the home page,
 /// which lack the side panel that normally shows explanations.
-pub fn view_inline_explanation(page: &Page) -> Html {
+pub(crate) fn view_inline_explanation(page: &Page) -> Html {
     let title = tr!("why.page.title");
     html! {
         <section class="lesson-why" id="lesson-why" tabindex="-1" aria-label={title}>
@@ -66,6 +66,6 @@ pub fn view_inline_explanation(page: &Page) -> Html {
     }
 }
 
-pub fn view_scenario_bar(page: &Page) -> Html {
+pub(crate) fn view_scenario_bar(page: &Page) -> Html {
     html! { if page.player.script.is_some() { {chunks::lesson::view_scenario_bar(page)} } }
 }

@@ -29,7 +29,7 @@ const FULL_LOGS_SIZE: (f64, f64) = (900.0, 64.0);
 /// The maximum number of key events listed in a run's printout.
 const MAX_EVENTS: usize = 10;
 
-pub fn view_printout(page: &Page) -> Option<Html> {
+pub(crate) fn view_printout(page: &Page) -> Option<Html> {
     let image = &page.tools.image_export;
     let image = (page.layout.is_open(ViewId::Image) && image.is_prepared()).then_some(image);
     match page.player.policy.exports {

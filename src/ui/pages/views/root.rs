@@ -10,7 +10,7 @@ use crate::ui::tools::{branches, help, share};
 use quorum_words::{language, tr};
 use yew::prelude::*;
 
-pub fn view_page(page: &Page) -> Html {
+pub(crate) fn view_page(page: &Page) -> Html {
     // Changing the key makes Yew recreate every element, so no text stays in the old language.
     let key = format!("{} {}", page.route.id().name(), language().tag());
     let printed = page.printout.is_some().then_some("printed");
@@ -52,7 +52,7 @@ fn view_instead_of_scenario(page: &Page) -> Option<Html> {
 }
 
 /// Renders the open overlay panel, if any.
-pub fn view_overlay_panel(page: &Page) -> Html {
+pub(crate) fn view_overlay_panel(page: &Page) -> Html {
     let (tools, player) = (&page.tools, &page.player);
     match page.layout.overlay {
         Some(ViewId::Branches) => branches::view(&tools.branches, player),
@@ -70,7 +70,7 @@ pub fn view_overlay_panel(page: &Page) -> Html {
 
 /// Renders everything that floats above the page: the overlay panel, URL errors, dialogs and the definition
 /// tooltip.
-pub fn view_overlays(page: &Page) -> Html {
+pub(crate) fn view_overlays(page: &Page) -> Html {
     html! {
         <>
             if page.layout.overlay.is_some() && !page.layout.is_sharing() {

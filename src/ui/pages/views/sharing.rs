@@ -24,7 +24,7 @@ const RING_IMAGE_SIZE: (f64, f64) = (840.0, 540.0);
 /// The width and the row height of an image of only the logs.
 const LOGS_IMAGE_SIZE: (f64, f64) = (1_020.0, 66.0);
 
-pub fn view_share_dialog(page: &Page) -> Html {
+pub(crate) fn view_share_dialog(page: &Page) -> Html {
     let (tab, state) = (
         page.layout.overlay.unwrap_or(ViewId::Share),
         &page.tools.share,
@@ -54,7 +54,7 @@ pub fn view_share_dialog(page: &Page) -> Html {
     share::view_dialog(tab, !is_logs, options, content)
 }
 
-pub fn view_export_tab(page: &Page) -> Html {
+pub(crate) fn view_export_tab(page: &Page) -> Html {
     if page.layout.is_open(ViewId::Embed) {
         return embed::view(&page.tools.embed);
     }
@@ -82,23 +82,23 @@ fn view_code_block_tab(page: &Page) -> Html {
     code_block::view(&page.tools.code_block, show_link)
 }
 
-pub fn view_printed_storyboard(page: &Page) -> (String, Html) {
+pub(crate) fn view_printed_storyboard(page: &Page) -> (String, Html) {
     image_export::view_printed_storyboard::<ImageDrawings>(&page.tools.image_export)
 }
 
-pub fn view_handout_for_host(page: &Page) -> Html {
+pub(crate) fn view_handout_for_host(page: &Page) -> Html {
     image_export::view_handout_for_host::<ImageDrawings>(&page.tools.image_export)
 }
 
 /// Returns the view that a printout or an image shows, unless the *Image* tab has another one.
-pub fn screen_view(page: &Page) -> ImageView {
+pub(crate) fn screen_view(page: &Page) -> ImageView {
     page.shown_view()
         .block_view()
         .map_or(ImageView::SideBySide, ImageView::Single)
 }
 
 /// Returns the link to the typed logs, if the screen shows valid ones.
-pub fn shared_logs(page: &Page) -> Option<&Location> {
+pub(crate) fn shared_logs(page: &Page) -> Option<&Location> {
     let is_logs = page.player.policy.exports == Exports::GivenLogs;
     page.tools.log_editor.link.as_ref().filter(|_| is_logs)
 }
@@ -112,7 +112,7 @@ fn open_script(page: &Page) -> Option<CaptionedScript> {
 }
 
 /// Returns the scenario that the run is, unless the user has acted in it.
-pub fn untouched_scenario(page: &Page) -> Option<ScenarioSource> {
+pub(crate) fn untouched_scenario(page: &Page) -> Option<ScenarioSource> {
     open_script(page).filter(|it| it.is_unmodified_run(&page.player.session))?;
     match page.tools.scenarios.active_name() {
         Some(name) => Some(ScenarioSource::BuiltIn(name.to_owned())),
@@ -121,7 +121,7 @@ pub fn untouched_scenario(page: &Page) -> Option<ScenarioSource> {
 }
 
 /// Returns the link that opens that scenario with its captions, unless its script is too long for one.
-pub fn scenario_location(page: &Page) -> Option<Location> {
+pub(crate) fn scenario_location(page: &Page) -> Option<Location> {
     let mut location = match untouched_scenario(page)? {
         ScenarioSource::Script(text) => Location::of_script(&text),
         // Some of the workbench's scenarios need its console.
@@ -138,7 +138,7 @@ pub fn scenario_location(page: &Page) -> Option<Location> {
     (location.fragment.len() <= MAX_LINK).then_some(location)
 }
 
-pub fn screen_state(page: &Page) -> ScreenState {
+pub(crate) fn screen_state(page: &Page) -> ScreenState {
     let (tools, player) = (&page.tools, &page.player);
     ScreenState {
         source: untouched_scenario(page),

@@ -11,7 +11,7 @@ use quorum_words::tr;
 use yew::prelude::*;
 
 /// Renders the workbench's central area. It shows one view of the run, or two runs side by side.
-pub fn view_stage_area(page: &Page) -> Html {
+pub(crate) fn view_stage_area(page: &Page) -> Html {
     let shown = page.layout.stage_view;
     html! {
         <div class="stagewrap">
@@ -57,7 +57,7 @@ fn view_compared_stages(page: &Page) -> Html {
 }
 
 /// Renders a toggle button that opens `view` (a panel or tab). The button appears pressed if `shown` is set.
-pub fn view_panel_button(view: ViewId, shown: bool, class: &'static str) -> Html {
+pub(crate) fn view_panel_button(view: ViewId, shown: bool, class: &'static str) -> Html {
     html! {
         <button type="button" {class} aria-pressed={shown.to_string()}
             onclick={on_click(Navigation::OpenView(view))}>{tr(view.info().title)}</button>

@@ -5,7 +5,7 @@ use quorum_words::{key, tr};
 
 /// Returns the document title, with the most specific part first because tabs truncate it. Returns `None` while a
 /// lesson is loading, and in the playground, which keeps the site's title.
-pub fn document_title(page: &Page) -> Option<String> {
+pub(crate) fn document_title(page: &Page) -> Option<String> {
     if page.route.info().needs_static_html {
         return None;
     }

@@ -78,7 +78,7 @@ pub(super) struct DiagramLayout {
 
 impl DiagramLayout {
     /// Lays out a question's members. A new member takes the position of a removed one.
-    pub fn new(question: &FaqQuestion) -> DiagramLayout {
+    pub(crate) fn new(question: &FaqQuestion) -> DiagramLayout {
         // `occupants` maps each ring slot to its latest member, and `slots` maps each member to its slot.
         let (mut occupants, mut slots) = (Vec::new(), BTreeMap::new());
         for keyframe in question.scenes.iter().flat_map(|scene| &scene.keyframes) {
@@ -117,7 +117,7 @@ impl DiagramLayout {
     }
 
     /// Returns the start and end points of a message's path, at the edges of its sender and recipient.
-    pub fn message_ends(&self, from: Address, to: Address) -> [Point; 2] {
+    pub(crate) fn message_ends(&self, from: Address, to: Address) -> [Point; 2] {
         let ((from, from_radius), (to, to_radius)) =
             (self.center_and_radius(from), self.center_and_radius(to));
         [
@@ -126,7 +126,7 @@ impl DiagramLayout {
         ]
     }
 
-    pub fn draw_cluster(&self, state: &ClusterState) -> Html {
+    pub(crate) fn draw_cluster(&self, state: &ClusterState) -> Html {
         let members = state.members.iter();
         let members = members.map(|(id, member)| self.draw_member(*id, member, state));
         let (tints, labels) = draw_partition_sides(state, &self.positions);
@@ -303,7 +303,7 @@ pub(super) fn draw_initial_state(question: &FaqQuestion) -> Html {
 }
 
 /// Draws a cluster of `count` identical members, for link preview images.
-pub fn draw_plain_cluster(count: usize) -> Html {
+pub(crate) fn draw_plain_cluster(count: usize) -> Html {
     let (radius, points) = ring_layout(count);
     let layout = DiagramLayout {
         member_radius: radius,

@@ -6,7 +6,7 @@
 use super::draft_store::{DraftStore, SEPARATOR};
 
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-pub enum DraftMessage {
+pub(crate) enum DraftMessage {
     /// Shows the draft at this index of [`Draft::all`].
     Select(usize),
     Discard,
@@ -15,7 +15,7 @@ pub enum DraftMessage {
 }
 
 #[derive(Default)]
-pub struct Draft {
+pub(crate) struct Draft {
     /// The text on screen, or `None` for the editor's example.
     text: Option<String>,
     /// Whether `text` is that of a file, and hasn't been edited.
@@ -26,37 +26,37 @@ pub struct Draft {
 }
 
 impl Draft {
-    pub fn text(&self) -> Option<&str> {
+    pub(crate) fn text(&self) -> Option<&str> {
         self.text.as_deref()
     }
 
-    pub fn is_file(&self) -> bool {
+    pub(crate) fn is_file(&self) -> bool {
         self.is_file
     }
 
     /// Returns the editor's drafts, newest first.
-    pub fn all(&self) -> &[String] {
+    pub(crate) fn all(&self) -> &[String] {
         &self.all
     }
 
-    pub fn can_undo(&self) -> bool {
+    pub(crate) fn can_undo(&self) -> bool {
         !self.discarded.is_empty()
     }
 
     /// Returns whether a draft isn't in local storage, because that is full or blocked.
-    pub fn is_unsaved(&self) -> bool {
+    pub(crate) fn is_unsaved(&self) -> bool {
         self.is_unsaved
     }
 
     /// Shows the text that this tab had, or else the newest draft.
-    pub fn open(&mut self, store: &DraftStore) {
+    pub(crate) fn open(&mut self, store: &DraftStore) {
         self.sync(store);
         let text = store.open_text().or(self.all.first().cloned());
         (self.text, self.is_file) = (text.filter(|it| !it.is_empty()), false);
     }
 
     /// Reads the drafts again, and puts this tab's back if another tab has replaced it.
-    pub fn sync(&mut self, store: &DraftStore) {
+    pub(crate) fn sync(&mut self, store: &DraftStore) {
         if let Some(text) = store
             .open_text()
             .filter(|it| !it.is_empty() && !store.texts().contains(it))
@@ -67,18 +67,18 @@ impl Draft {
     }
 
     /// Shows a file, which becomes a draft of its own once it is edited.
-    pub fn show_file(&mut self, text: String, store: &DraftStore) {
+    pub(crate) fn show_file(&mut self, text: String, store: &DraftStore) {
         self.sync(store);
         (self.text, self.is_file) = (Some(text), true);
     }
 
-    pub fn edit(&mut self, text: &str, store: &DraftStore) {
+    pub(crate) fn edit(&mut self, text: &str, store: &DraftStore) {
         let text = text.replace(SEPARATOR, "");
         store.replace(self.text().unwrap_or_default(), &text);
         self.show(Some(text), store);
     }
 
-    pub fn update(&mut self, message: DraftMessage, store: &DraftStore) {
+    pub(crate) fn update(&mut self, message: DraftMessage, store: &DraftStore) {
         let text = match message {
             DraftMessage::Select(index) => self.all.get(index).or(self.text.as_ref()).cloned(),
             DraftMessage::Discard => {

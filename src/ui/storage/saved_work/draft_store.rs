@@ -5,9 +5,9 @@ use super::{SavedWork, add_missing};
 use crate::ui::storage::StorageArea;
 use std::rc::Rc;
 
-pub const LESSON_EDITOR: &str = "own-lesson";
+pub(crate) const LESSON_EDITOR: &str = "own-lesson";
 /// Each example of *Put a cluster in your notes* is an editor, whose name ends with the example's ID.
-pub const NOTES_EDITOR_PREFIX: &str = "notes.";
+pub(crate) const NOTES_EDITOR_PREFIX: &str = "notes.";
 
 /// The prefixes of an editor's keys: for its newest draft, its other drafts, and the one that this tab has open.
 const NEWEST_PREFIX: &str = "quorum.";
@@ -42,13 +42,13 @@ pub(super) fn editors(areas: &[Rc<dyn StorageArea>]) -> Vec<String> {
     names
 }
 
-pub struct DraftStore<'a> {
+pub(crate) struct DraftStore<'a> {
     work: &'a SavedWork,
     editor: String,
 }
 
 impl SavedWork {
-    pub fn editor(&self, name: &str) -> DraftStore<'_> {
+    pub(crate) fn editor(&self, name: &str) -> DraftStore<'_> {
         DraftStore {
             work: self,
             editor: name.to_owned(),

@@ -92,7 +92,7 @@ fn write(area: &dyn StorageArea, lesson: &str, work: &LessonWork) -> bool {
 }
 
 impl SavedWork {
-    pub fn lesson(&self, name: &str) -> LessonWork {
+    pub(crate) fn lesson(&self, name: &str) -> LessonWork {
         let mut work = read(&*self.areas[0], name);
         for area in self.fallback_areas() {
             work.merge(read(&**area, name));
@@ -101,7 +101,7 @@ impl SavedWork {
     }
 
     /// Merges `change` into the lesson's work, and returns the result.
-    pub fn merge_lesson(&self, name: &str, change: LessonWork) -> LessonWork {
+    pub(crate) fn merge_lesson(&self, name: &str, change: LessonWork) -> LessonWork {
         let (mut work, empty) = (self.lesson(name), LessonWork::default());
         work.merge(change);
         self.store(&|area, has_value| write(area, name, if has_value { &work } else { &empty }));
@@ -109,14 +109,14 @@ impl SavedWork {
     }
 
     /// Deletes the lesson's work. Changes and runs from before are void from now on, in every tab.
-    pub fn clear_lesson(&self, name: &str) {
+    pub(crate) fn clear_lesson(&self, name: &str) {
         self.merge_lesson(
             name,
             LessonWork::empty(self.clear_count(name).saturating_add(1)),
         );
     }
 
-    pub fn clear_count(&self, lesson: &str) -> u64 {
+    pub(crate) fn clear_count(&self, lesson: &str) -> u64 {
         self.areas
             .iter()
             .map(|area| clear_count(&**area, lesson))

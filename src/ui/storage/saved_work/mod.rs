@@ -7,8 +7,8 @@ mod draft;
 mod draft_store;
 mod lessons;
 
-pub use draft::{Draft, DraftMessage};
-pub use draft_store::{DraftStore, LESSON_EDITOR, NOTES_EDITOR_PREFIX};
+pub(crate) use draft::{Draft, DraftMessage};
+pub(crate) use draft_store::{DraftStore, LESSON_EDITOR, NOTES_EDITOR_PREFIX};
 
 use super::{MemoryArea, StorageArea};
 use quorum_lesson_view::{LessonWork, WorkFile};
@@ -17,9 +17,9 @@ use std::rc::Rc;
 const EXPERIMENTS_KEY: &str = "quorum.experiments";
 
 /// A function that returns the milliseconds since the Unix epoch.
-pub type Clock = fn() -> u64;
+pub(crate) type Clock = fn() -> u64;
 
-pub struct SavedWork {
+pub(crate) struct SavedWork {
     /// Local storage, session storage and memory: the most durable area first.
     areas: [Rc<dyn StorageArea>; 3],
     clock: Clock,
@@ -37,7 +37,11 @@ impl Default for SavedWork {
 }
 
 impl SavedWork {
-    pub fn new(tab: Rc<dyn StorageArea>, site: Rc<dyn StorageArea>, clock: Clock) -> SavedWork {
+    pub(crate) fn new(
+        tab: Rc<dyn StorageArea>,
+        site: Rc<dyn StorageArea>,
+        clock: Clock,
+    ) -> SavedWork {
         SavedWork {
             areas: [site, tab, Rc::new(MemoryArea::default())],
             clock,
@@ -45,17 +49,17 @@ impl SavedWork {
     }
 
     /// Returns the milliseconds since the Unix epoch.
-    pub fn now(&self) -> u64 {
+    pub(crate) fn now(&self) -> u64 {
         (self.clock)()
     }
 
     /// Returns whether `key` of local storage holds saved work.
-    pub fn has_key(key: &str) -> bool {
+    pub(crate) fn has_key(key: &str) -> bool {
         key == EXPERIMENTS_KEY || lessons::has_key(key) || draft_store::has_key(key)
     }
 
     /// Returns whether the work outlives this document if it fits.
-    pub fn is_persistent(&self) -> bool {
+    pub(crate) fn is_persistent(&self) -> bool {
         self.areas[0].is_persistent(EXPERIMENTS_KEY)
     }
 
@@ -73,7 +77,7 @@ impl SavedWork {
         }
     }
 
-    pub fn finished_experiments(&self) -> Vec<String> {
+    pub(crate) fn finished_experiments(&self) -> Vec<String> {
         let mut names: Vec<String> = Vec::new();
         for area in &self.areas {
             add_missing(
@@ -84,7 +88,7 @@ impl SavedWork {
         names
     }
 
-    pub fn finish_experiments(&self, finished: &[&str]) {
+    pub(crate) fn finish_experiments(&self, finished: &[&str]) {
         let mut names = self.finished_experiments();
         add_missing(&mut names, finished.iter().copied());
         self.store(&|area, has_value| {
@@ -100,7 +104,7 @@ impl SavedWork {
     }
 
     /// Returns all work, for *Export*.
-    pub fn export(&self) -> WorkFile {
+    pub(crate) fn export(&self) -> WorkFile {
         let mut file = WorkFile {
             experiments: self.finished_experiments(),
             ..WorkFile::default()
@@ -119,7 +123,7 @@ impl SavedWork {
 
     /// Merges a file into the saved work, also into lessons that have been cleared. Returns `false` if local storage
     /// can't hold all of it.
-    pub fn import(&self, file: WorkFile) -> bool {
+    pub(crate) fn import(&self, file: WorkFile) -> bool {
         for (name, mut work) in file.lessons {
             work.clear_count = self.clear_count(&name);
             self.merge_lesson(&name, work);
@@ -136,14 +140,14 @@ impl SavedWork {
     }
 
     /// Returns whether some work isn't in local storage, because that is full or blocked.
-    pub fn has_unsaved_work(&self) -> bool {
+    pub(crate) fn has_unsaved_work(&self) -> bool {
         self.fallback_areas()
             .iter()
             .any(|area| area.keys().iter().any(|key| SavedWork::has_key(key)))
     }
 
     /// Writes the work that didn't fit in local storage again.
-    pub fn retry_writes(&self) {
+    pub(crate) fn retry_writes(&self) {
         for name in lessons::names(self.fallback_areas()) {
             self.merge_lesson(&name, LessonWork::default());
         }

@@ -4,7 +4,7 @@
 mod partition;
 mod view;
 
-pub use view::{view, view_just_delivered};
+pub(crate) use view::{view, view_just_delivered};
 
 use crate::ui::player::{
     Chunk, Effect, Permission, Player, PlayerMessage, RefreshFrequency, Tool, ViewId,
@@ -19,7 +19,7 @@ use quorum_view::inspector::cards::{MemberCard, MessageCard};
 use quorum_view::playground::ClientSettings;
 
 #[derive(Clone, PartialEq, Debug)]
-pub enum Message {
+pub(crate) enum Message {
     /// Opens a card, or closes it if it is open. The flag moves the focus into the card.
     Toggle(CommandTarget, bool),
     Close,
@@ -54,7 +54,7 @@ enum Card {
 }
 
 #[derive(Default)]
-pub struct State {
+pub(crate) struct State {
     card: Card,
     /// The message that the paused *Logs* view explains while no card is open.
     just_delivered: Option<MessageCard>,
@@ -132,7 +132,7 @@ impl Tool for State {
 
 impl State {
     /// Returns the subject of the open card.
-    pub fn target(&self) -> Option<CommandTarget> {
+    pub(crate) fn target(&self) -> Option<CommandTarget> {
         Some(match self.card {
             Card::Closed => return None,
             Card::Member(id, _) => CommandTarget::Member(id),
@@ -143,17 +143,17 @@ impl State {
     }
 
     /// Returns whether the network's card is open, so that a click on a member moves it to another side.
-    pub fn is_choosing_sides(&self) -> bool {
+    pub(crate) fn is_choosing_sides(&self) -> bool {
         matches!(self.card, Card::Sides(_))
     }
 
     /// Returns whether the card lists a receiver's checks, which make it too tall for the stage.
-    pub fn has_checks(&self) -> bool {
+    pub(crate) fn has_checks(&self) -> bool {
         matches!(&self.card, Card::Message { content: Some(it), .. } if it.checks.is_some())
     }
 
     /// Returns the sides of the partition that is being prepared, if any.
-    pub fn draft_sides(&self) -> Option<Vec<Vec<NodeId>>> {
+    pub(crate) fn draft_sides(&self) -> Option<Vec<Vec<NodeId>>> {
         match &self.card {
             Card::Sides(draft) => Some(draft.sides.sides()),
             _ => None,
@@ -183,7 +183,7 @@ impl State {
         }
     }
 
-    pub fn close(&mut self, player: &mut Player) {
+    pub(crate) fn close(&mut self, player: &mut Player) {
         // Otherwise the message stays selected, so that the inspector can show what became of it.
         if matches!(std::mem::take(&mut self.card), Card::Message { .. })
             && !player.policy.has_inspector_commands
@@ -194,7 +194,7 @@ impl State {
     }
 
     /// Closes a message's card once playback resumes or moves to where the message is not in flight.
-    pub fn close_if_outdated(&mut self, player: &mut Player) {
+    pub(crate) fn close_if_outdated(&mut self, player: &mut Player) {
         if let Card::Message { id, opened_at, .. } = self.card
             && (player.playback.is_playing
                 || opened_at != player.session.position()

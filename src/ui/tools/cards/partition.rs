@@ -36,7 +36,7 @@ pub(super) struct PartitionDraft {
 
 impl PartitionDraft {
     /// Starts from the network as it is. A suggested partition could solve a puzzle.
-    pub fn new(player: &Player) -> PartitionDraft {
+    pub(crate) fn new(player: &Player) -> PartitionDraft {
         let frame = player.frame();
         let learners: Vec<NodeId> = frame
             .members
@@ -52,7 +52,7 @@ impl PartitionDraft {
         }
     }
 
-    pub fn edit(&mut self, message: Message) {
+    pub(crate) fn edit(&mut self, message: Message) {
         match message {
             Message::MoveMember(member, peer) => self.sides.move_member(member, peer),
             Message::SetSides(sides) => self.sides.set_sides(&sides),
@@ -62,7 +62,7 @@ impl PartitionDraft {
     }
 
     /// Applies the fault. On failure, shows an error and returns `false`.
-    pub fn apply(&self, player: &mut Player) -> bool {
+    pub(crate) fn apply(&self, player: &mut Player) -> bool {
         let groups = self.sides.sides();
         if groups.len() < 2 {
             player.error = Some((ViewId::Stage, tr!("cut.one-side").to_owned()));
@@ -87,7 +87,7 @@ impl PartitionDraft {
     }
 
     /// Renders the menu of faults and the button that applies the chosen one.
-    pub fn view_actions(&self, player: &Player) -> Html {
+    pub(crate) fn view_actions(&self, player: &Player) -> Html {
         let first = self
             .sides
             .sides()

@@ -21,7 +21,7 @@ const MAX_TEXT_WIDTH: usize = 60;
 const COMPACT_QUERY: &str = "(width < 40em), (height < 26em)";
 
 /// Renders the open card, if any. `more` has the screen's own buttons.
-pub fn view(state: &State, player: &Player, extra_buttons: Html) -> Option<Html> {
+pub(crate) fn view(state: &State, player: &Player, extra_buttons: Html) -> Option<Html> {
     let (target, names) = (state.target()?, &player.frame().names);
     let mut title = target_name(target, names);
     let (note, body, actions) = match &state.card {
@@ -132,7 +132,7 @@ fn view_member(card: &MemberCard, player: &Player) -> Html {
 }
 
 /// Renders the message that was just delivered while playback is paused, unless a card is open.
-pub fn view_just_delivered(state: &State, player: &Player) -> Html {
+pub(crate) fn view_just_delivered(state: &State, player: &Player) -> Html {
     let Some(card) = &state.just_delivered else {
         return Html::default();
     };

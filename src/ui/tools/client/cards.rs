@@ -18,14 +18,14 @@ const MAX_TEXT_WIDTH: usize = 12;
 /// The same for a whole request.
 const MAX_SUBJECT_WIDTH: usize = 20;
 
-pub fn view_short_list(state: &State, player: &Player) -> Html {
+pub(crate) fn view_short_list(state: &State, player: &Player) -> Html {
     view_request_list(
         &mut state.rows.iter().map(|row| (row.clone(), Html::default())),
         player,
     )
 }
 
-pub fn view_cards(state: &State, player: &Player, suggested: Option<TourHighlight>) -> Html {
+pub(crate) fn view_cards(state: &State, player: &Player, suggested: Option<TourHighlight>) -> Html {
     let cards = state.clients.iter().map(|card| {
         let (is_menu_open, may_send) = (
             state.open_menu == Some(card.id),
@@ -56,7 +56,7 @@ pub fn view_cards(state: &State, player: &Player, suggested: Option<TourHighligh
 }
 
 /// Renders the cards of a scenario's further clients, which the user can't operate.
-pub fn view_cards_without_form(player: &Player) -> Html {
+pub(crate) fn view_cards_without_form(player: &Player) -> Html {
     let clients = player.script.iter().flat_map(|it| &it.other_clients);
     let cards = clients.map(|id| {
         let name = tr!("playground.client", client = client_letter(*id));

@@ -19,7 +19,7 @@ const IME_KEY_CODE: u32 = 229;
 
 /// The commands of a form, besides *Write* and *Read*.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-pub struct Commands {
+pub(crate) struct Commands {
     /// Whether the menu has *Delete*.
     pub offers_delete: bool,
     /// Whether *Serializable read* is a button of the form, instead of an item of its menu.
@@ -28,7 +28,7 @@ pub struct Commands {
 
 impl Commands {
     /// All commands, in the menu.
-    pub const IN_MENU: Commands = Commands {
+    pub(crate) const IN_MENU: Commands = Commands {
         offers_delete: true,
         shows_serializable_read: false,
     };
@@ -49,7 +49,7 @@ pub(super) struct ClientForm {
 }
 
 impl ClientForm {
-    pub fn new(client: &ClientCard, state: &State, player: &Player) -> ClientForm {
+    pub(crate) fn new(client: &ClientCard, state: &State, player: &Player) -> ClientForm {
         let members = player.frame().members.iter();
         ClientForm {
             id: client.id,
@@ -65,7 +65,7 @@ impl ClientForm {
     }
 
     /// Returns a button's `data-press` attribute, such as `write-a`.
-    pub fn button_name(&self, name: &str) -> String {
+    pub(crate) fn button_name(&self, name: &str) -> String {
         format!("{name}-{}", char::from(b'a' + self.id.0))
     }
 }

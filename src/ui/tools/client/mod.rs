@@ -10,9 +10,9 @@ mod send;
 #[cfg(test)]
 mod tests;
 
-pub use cards::{view_cards, view_cards_without_form, view_short_list};
-pub use form::Commands;
-pub use panel::{view_form, view_list};
+pub(crate) use cards::{view_cards, view_cards_without_form, view_short_list};
+pub(crate) use form::Commands;
+pub(crate) use panel::{view_form, view_list};
 
 use crate::ui::player::{Chunk, Effect, FastForwardTarget, Player, RefreshFrequency, Tool};
 use quorum_cluster::{ClientId, OperationId};
@@ -29,7 +29,7 @@ const MAX_WAIT_US: u64 = 20_000_000;
 const FIRST_CLIENT: ClientId = CLIENT_IDS[0];
 
 #[derive(Clone, PartialEq, Eq, Debug)]
-pub enum Message {
+pub(crate) enum Message {
     SetKey(ClientId, String),
     SetValue(ClientId, String),
     SetEndpoint(ClientId, NodeId),
@@ -45,7 +45,7 @@ pub enum Message {
     SkipToResponse(OperationId),
 }
 
-pub struct State {
+pub(crate) struct State {
     /// The clients' endpoints, and the text in their fields.
     pub settings: ClientSettings,
     pub open_menu: Option<ClientId>,
@@ -174,7 +174,7 @@ impl Tool for State {
 
 impl State {
     /// Fills in the key and value that a lesson's task needs.
-    pub fn prefill(&mut self, key: String, value: Option<String>) {
+    pub(crate) fn prefill(&mut self, key: String, value: Option<String>) {
         self.settings.set_key(FIRST_CLIENT, key.clone());
         match &value {
             Some(value) => self.settings.set_value(FIRST_CLIENT, value.clone()),

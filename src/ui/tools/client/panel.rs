@@ -17,7 +17,7 @@ const SKIP_BUTTON_DELAY_US: u64 = 1_000_000;
 /// The maximum number of rows during fast playback, when older rows go unread.
 const MAX_ROWS_WHEN_FAST: usize = 12;
 
-pub fn view_form(state: &State, player: &Player, commands: Commands) -> Html {
+pub(crate) fn view_form(state: &State, player: &Player, commands: Commands) -> Html {
     let forms = state.clients.iter().map(|client| {
         memo(ClientForm {
             commands,
@@ -39,7 +39,12 @@ pub fn view_form(state: &State, player: &Player, commands: Commands) -> Html {
 
 /// Renders the requests. `is_readable` is whether playback is slow enough for the user to read them. `has_question`
 /// hides what a real client couldn't see, which may be a quiz answer.
-pub fn view_list(state: &State, player: &Player, is_readable: bool, has_question: bool) -> Html {
+pub(crate) fn view_list(
+    state: &State,
+    player: &Player,
+    is_readable: bool,
+    has_question: bool,
+) -> Html {
     let count = if is_readable {
         usize::MAX
     } else {

@@ -6,11 +6,11 @@ use quorum_etcdctl::{JobSignal, JobState, Process, ProcessEffects, job_line};
 use quorum_sim::SimTime;
 
 /// Returns the client that must run `program` (`kubectl` has a dedicated one), or `None` if any client can run it.
-pub fn required_client_for(program: &Program) -> Option<ClientId> {
+pub(crate) fn required_client_for(program: &Program) -> Option<ClientId> {
     Kubectl::is_kubectl_program(program).then_some(ClientId::KUBECTL)
 }
 
-pub struct ConsoleCommand {
+pub(crate) struct ConsoleCommand {
     pub process: Box<Process>,
     /// The command line as typed, followed by any input lines that the command read before its first cluster request.
     command_line: String,
@@ -35,7 +35,12 @@ pub struct ConsoleCommand {
 }
 
 impl ConsoleCommand {
-    pub fn new(process: Box<Process>, command_line: String, client: ClientId, step: u64) -> Self {
+    pub(crate) fn new(
+        process: Box<Process>,
+        command_line: String,
+        client: ClientId,
+        step: u64,
+    ) -> Self {
         ConsoleCommand {
             process,
             command_line,
@@ -52,7 +57,7 @@ impl ConsoleCommand {
     }
 
     /// Returns the simulation action that starts `program` on behalf of this command.
-    pub fn start_program_action(&self, program: Program) -> Action {
+    pub(crate) fn start_program_action(&self, program: Program) -> Action {
         Action::Run {
             // `kubectl` needs its own client even when another command, such as `etcdctl lock`, starts it.
             client: required_client_for(&program).unwrap_or(self.client),
@@ -62,36 +67,36 @@ impl ConsoleCommand {
     }
 
     /// Returns the simulation action that sends `signal` to the command's client.
-    pub fn signal_action(&self, signal: Signal) -> Action {
+    pub(crate) fn signal_action(&self, signal: Signal) -> Action {
         let client = self.client;
         Action::Signal { client, signal }
     }
 
     /// Returns whether the command will end by itself, after a response, a timeout or a `sleep`.
-    pub fn is_waiting(&self) -> bool {
+    pub(crate) fn is_waiting(&self) -> bool {
         !self.is_ready && !self.process.awaits_input()
     }
 
     /// Ends a `sleep` command whose time is up.
-    pub fn end_sleep_if_due(&mut self, now: SimTime) {
+    pub(crate) fn end_sleep_if_due(&mut self, now: SimTime) {
         if self.sleep_until.is_some_and(|wakes| wakes <= now) {
             self.exit_code.get_or_insert(0);
         }
     }
 
-    pub fn first_line(&self) -> &str {
+    pub(crate) fn first_line(&self) -> &str {
         self.command_line.lines().next().unwrap_or_default()
     }
 
     /// Formats this command's line in the output of the `jobs` builtin. `latest` is the highest job number in use; that
     /// job is marked with `+`.
-    pub fn format_job_status(&self, latest: Option<usize>, state: JobState) -> String {
+    pub(crate) fn format_job_status(&self, latest: Option<usize>, state: JobState) -> String {
         let number = self.job_number.unwrap_or(0);
         job_line(number, self.job_number == latest, state, self.first_line())
     }
 
     /// Writes a line to the command's standard input.
-    pub fn send_input(&mut self, line: &str) -> ProcessEffects {
+    pub(crate) fn send_input(&mut self, line: &str) -> ProcessEffects {
         if self.client_process_ids.is_empty() {
             self.command_line.push('\n');
             self.command_line.push_str(line);
@@ -100,7 +105,7 @@ impl ConsoleCommand {
     }
 
     /// Passes an event from `program` to the command. Returns `None` if this command did not start `program`.
-    pub fn handle_event(
+    pub(crate) fn handle_event(
         &mut self,
         program: ProcessId,
         event: &ProgramEvent,

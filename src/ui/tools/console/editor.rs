@@ -9,7 +9,7 @@ use yew::prelude::*;
 
 /// User input to the editor.
 #[derive(Clone, PartialEq, Eq, Debug)]
-pub enum EditorMessage {
+pub(crate) enum EditorMessage {
     SetText(String),
     Save,
     /// Closes the editor without saving.

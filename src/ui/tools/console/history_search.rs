@@ -3,7 +3,7 @@
 use super::State;
 
 /// The state of an active Ctrl-R search of the command history.
-pub struct HistorySearch {
+pub(crate) struct HistorySearch {
     /// The input line from before the search, which is restored on cancel.
     saved_input: String,
     /// The history line that matches the search text, if any.

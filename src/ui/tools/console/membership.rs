@@ -13,7 +13,7 @@ use quorum_workbench::membership_change::{MembershipChange, NextStep};
 use yew::prelude::*;
 
 /// A membership change in progress.
-pub struct Procedure {
+pub(crate) struct Procedure {
     change: MembershipChange,
     /// The simulation step at which the user asked for the change.
     start_step: u64,
@@ -35,13 +35,13 @@ enum Phase {
 
 /// The line below the output that says what a membership change is waiting for.
 #[derive(PartialEq)]
-pub struct WaitNotice {
+pub(crate) struct WaitNotice {
     text: String,
     rejected: Option<OperationId>,
 }
 
 impl WaitNotice {
-    pub fn view(&self) -> Html {
+    pub(crate) fn view(&self) -> Html {
         html! {
             <p class="waits" data-testid="membership-wait">
                 <span role="status">{self.text.clone()}</span>{" "}

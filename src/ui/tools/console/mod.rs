@@ -22,9 +22,9 @@ mod table;
 #[cfg(test)]
 mod tests;
 
-pub use editor::EditorMessage;
-pub use panel::view;
-pub use screen::{OutputBlock, OutputStyle, Screen};
+pub(crate) use editor::EditorMessage;
+pub(crate) use panel::view;
+pub(crate) use screen::{OutputBlock, OutputStyle, Screen};
 
 use crate::ui::player::{Chunk, Permission, Player, Tool};
 use crate::ui::storage::StoredConsole;
@@ -46,7 +46,7 @@ const MAX_PROMPT_DIRECTORY_CHARS: usize = 14;
 
 /// User input to the console.
 #[derive(Clone, PartialEq, Eq, Debug)]
-pub enum Message {
+pub(crate) enum Message {
     SetInput(String),
     Submit,
     /// Pastes multi-line text. Each complete line is submitted, and the rest stays in the input field.
@@ -80,7 +80,7 @@ pub enum Message {
 }
 
 #[derive(Default)]
-pub struct State {
+pub(crate) struct State {
     pub input: String,
     pub screen: Screen,
     shell: Shell,
@@ -159,7 +159,7 @@ impl Tool for State {
 impl State {
     /// Returns the prompt shown before the input field. It is empty while a foreground command runs without reading
     /// input.
-    pub fn prompt(&self, player: &Player) -> String {
+    pub(crate) fn prompt(&self, player: &Player) -> String {
         match &self.foreground {
             Some(running) if running.process.awaits_input() => "> ".to_owned(),
             Some(_) => String::new(),
@@ -178,7 +178,7 @@ impl State {
     }
 
     /// Returns whether a command is running in the foreground.
-    pub fn is_busy(&self) -> bool {
+    pub(crate) fn is_busy(&self) -> bool {
         self.foreground.is_some()
     }
 

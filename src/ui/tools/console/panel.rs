@@ -18,7 +18,7 @@ use web_sys::{ClipboardEvent, HtmlInputElement};
 use yew::prelude::*;
 
 /// Renders the console: its output, the match of an active history search, the input field and the endpoint selector.
-pub fn view(state: &State, player: &Player, task: Html) -> Html {
+pub(crate) fn view(state: &State, player: &Player, task: Html) -> Html {
     let search = state.search.as_ref();
     let search_text = search.map(|search| match &search.matched_line {
         Some(line) => line.clone(),

@@ -8,7 +8,7 @@ use std::rc::Rc;
 const MAX_SCROLLBACK_BLOCKS: usize = 2_000;
 
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-pub enum OutputStyle {
+pub(crate) enum OutputStyle {
     /// The echoed prompt and command line.
     Input,
     /// A command line that a button has entered. The user hasn't typed it, so it stays in view above its output.
@@ -22,7 +22,7 @@ pub enum OutputStyle {
 }
 
 #[derive(Clone, PartialEq, Eq, Debug)]
-pub struct OutputBlock {
+pub(crate) struct OutputBlock {
     /// The simulation step after which the text was printed.
     pub(super) step: u64,
     pub style: OutputStyle,
@@ -32,7 +32,7 @@ pub struct OutputBlock {
 
 /// Merges consecutive stdout blocks if the first doesn't end in a newline, as after `echo -n`. Does the same for
 /// stderr.
-pub fn join_partial_lines(blocks: &[OutputBlock]) -> Vec<OutputBlock> {
+pub(crate) fn join_partial_lines(blocks: &[OutputBlock]) -> Vec<OutputBlock> {
     let mut lines: Vec<OutputBlock> = Vec::with_capacity(blocks.len());
     for block in blocks {
         match lines.last_mut() {
@@ -54,7 +54,7 @@ pub(super) type Scrollback = Vec<Rc<OutputBlock>>;
 
 /// The console's output on the current timeline branch, ordered by simulation step.
 #[derive(Default)]
-pub struct Screen {
+pub(crate) struct Screen {
     pub(super) scrollback: Scrollback,
     /// The output printed up to the playhead.
     pub visible: Shared<Vec<OutputBlock>>,
@@ -62,7 +62,7 @@ pub struct Screen {
 
 impl Screen {
     /// Inserts `text` after all output printed up to simulation step `step`, which may be in the past.
-    pub fn print(&mut self, step: u64, style: OutputStyle, text: &str) {
+    pub(crate) fn print(&mut self, step: u64, style: OutputStyle, text: &str) {
         let index = self.block_count_at_step(step);
         let is_input = matches!(style, OutputStyle::Input | OutputStyle::PinnedInput);
         match self.scrollback[..index].last_mut() {
@@ -80,11 +80,11 @@ impl Screen {
         self.scrollback.drain(..excess);
     }
 
-    pub fn print_line(&mut self, step: u64, style: OutputStyle, text: &str) {
+    pub(crate) fn print_line(&mut self, step: u64, style: OutputStyle, text: &str) {
         self.print(step, style, &format!("{text}\n"));
     }
 
-    pub fn print_output(&mut self, step: u64, output: &Output) {
+    pub(crate) fn print_output(&mut self, step: u64, output: &Output) {
         for (stream, text) in &output.chunks {
             if *stream == Stream::Stdout {
                 self.print(step, OutputStyle::Stdout, text);
@@ -102,7 +102,7 @@ impl Screen {
     }
 
     /// Prints a command's exit code, unless the command succeeded or was interrupted.
-    pub fn print_exit_code(&mut self, step: u64, code: u8) {
+    pub(crate) fn print_exit_code(&mut self, step: u64, code: u8) {
         if code != 0 && !was_interrupted(code) {
             let remark = tr!("console.exit", code = code);
             self.print_line(step, OutputStyle::Info, &remark);
@@ -110,13 +110,13 @@ impl Screen {
     }
 
     /// Removes and returns the last output block printed at or before simulation step `step`.
-    pub fn take_last_at_step(&mut self, step: u64) -> Option<Rc<OutputBlock>> {
+    pub(crate) fn take_last_at_step(&mut self, step: u64) -> Option<Rc<OutputBlock>> {
         let last = self.block_count_at_step(step).checked_sub(1)?;
         Some(self.scrollback.remove(last))
     }
 
     /// Updates `visible` to the output printed up to and including simulation step `step`.
-    pub fn show_up_to_step(&mut self, step: u64) {
+    pub(crate) fn show_up_to_step(&mut self, step: u64) {
         let until = self.block_count_at_step(step);
         let blocks = self.scrollback[..until].iter().map(|it| &**it);
         if !self.visible.iter().eq(blocks.clone()) {
@@ -124,12 +124,12 @@ impl Screen {
         }
     }
 
-    pub fn clear(&mut self) {
+    pub(crate) fn clear(&mut self) {
         self.scrollback.clear();
     }
 
     /// Discards the output printed after simulation step `step`.
-    pub fn truncate_after(&mut self, step: u64) {
+    pub(crate) fn truncate_after(&mut self, step: u64) {
         self.scrollback.truncate(self.block_count_at_step(step));
     }
 

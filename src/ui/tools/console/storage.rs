@@ -22,7 +22,7 @@ const STYLES: [OutputStyle; 6] = {
 type StoredOutput<Text> = Vec<(Text, Vec<(u64, usize, Text)>)>;
 
 impl State {
-    pub fn encode(&self, session: &Session) -> StoredConsole {
+    pub(crate) fn encode(&self, session: &Session) -> StoredConsole {
         let parked = self
             .parked_outputs
             .iter()

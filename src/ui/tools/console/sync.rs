@@ -15,7 +15,7 @@ use std::mem::take;
 impl State {
     /// Delivers new trace events to the running commands, and applies the output and actions that the commands produce.
     /// Then shows the console's output up to the playhead.
-    pub fn sync(&mut self, player: &mut Player) {
+    pub(crate) fn sync(&mut self, player: &mut Player) {
         self.sync_branch(player);
         if let Some(stored) = self.to_restore.take() {
             self.restore(&stored, &player.session);

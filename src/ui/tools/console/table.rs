@@ -3,7 +3,7 @@
 use yew::prelude::*;
 
 /// Renders `text`, which starts with a table's top border. The elements don't change the text.
-pub fn view(text: &str) -> Html {
+pub(crate) fn view(text: &str) -> Html {
     let Some(lines) = split_cells(text) else {
         return html! { <pre class="out table">{text.to_owned()}</pre> };
     };

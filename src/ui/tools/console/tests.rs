@@ -17,7 +17,7 @@ pub(super) struct Harness {
 }
 
 impl Harness {
-    pub fn new() -> Harness {
+    pub(crate) fn new() -> Harness {
         let session = Session::new(WorldOptions::with_members(3), 7).unwrap();
         let mut page = Harness {
             player: Player::new(session),
@@ -27,51 +27,51 @@ impl Harness {
         page
     }
 
-    pub fn refresh(&mut self) {
+    pub(crate) fn refresh(&mut self) {
         self.console.sync(&mut self.player);
         self.player.refresh(0);
     }
 
-    pub fn advance(&mut self, us: u64) {
+    pub(crate) fn advance(&mut self, us: u64) {
         self.player.session.advance(us);
         self.refresh();
     }
 
     /// Advances the simulation by `seconds`, in frames of 20 ms.
-    pub fn play_secs(&mut self, seconds: u64) {
+    pub(crate) fn play_secs(&mut self, seconds: u64) {
         (0..seconds * 50).for_each(|_| self.advance(20_000));
     }
 
-    pub fn send(&mut self, message: Message) {
+    pub(crate) fn send(&mut self, message: Message) {
         self.console.update(message, &mut self.player);
         self.refresh();
     }
 
-    pub fn run_line(&mut self, line: &str) {
+    pub(crate) fn run_line(&mut self, line: &str) {
         self.send(Message::SetInput(line.to_owned()));
         self.send(Message::Submit);
     }
 
-    pub fn output(&self) -> String {
+    pub(crate) fn output(&self) -> String {
         let blocks = join_partial_lines(&self.console.screen.visible).into_iter();
         let lines = blocks.map(|block| block.text.trim_end().to_owned() + "\n");
         lines.collect()
     }
 
     #[track_caller]
-    pub fn assert_output_contains(&self, part: &str) {
+    pub(crate) fn assert_output_contains(&self, part: &str) {
         let output = self.output();
         assert!(output.contains(part), "{output}");
     }
 
     #[track_caller]
-    pub fn assert_output_ends_with(&self, end: &str) {
+    pub(crate) fn assert_output_ends_with(&self, end: &str) {
         let output = self.output();
         assert!(output.ends_with(end), "{output}");
     }
 
     /// Crashes every member and returns their IDs.
-    pub fn crash_all(&mut self) -> Vec<NodeId> {
+    pub(crate) fn crash_all(&mut self) -> Vec<NodeId> {
         let session = &mut self.player.session;
         let members: Vec<NodeId> = session.world().members().map(|m| m.id()).collect();
         for &member in &members {

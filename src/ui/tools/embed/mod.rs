@@ -8,7 +8,7 @@ mod tests;
 
 use crate::ui::player::{Chunk, Permission, Player, Tool, ViewId};
 use crate::ui::router::{Location, Parameter};
-pub use panel::view;
+pub(crate) use panel::view;
 use quorum_script::BlockView;
 use quorum_sharing::embed::{
     EmbedContent, EmbedFormat, EmbedOptions, ShareableLesson, cut_links_url_value, roles_url_value,
@@ -18,7 +18,7 @@ use quorum_view::playground::supports_session;
 use quorum_words::tr;
 
 #[derive(Clone, PartialEq, Debug)]
-pub enum Message {
+pub(crate) enum Message {
     /// Selects the embed's layout: the playground, the workbench or a custom set of panels.
     SetLayout(EmbedLayout),
     /// Shows or hides the panel at this index of [`ViewId::EMBEDDABLE`].
@@ -50,7 +50,7 @@ pub enum Message {
 
 /// The page of the app that displays an embedded simulation run.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Default)]
-pub enum EmbedLayout {
+pub(crate) enum EmbedLayout {
     #[default]
     Playground,
     /// The stage (cluster diagram) with the panels that the user has selected.
@@ -59,7 +59,7 @@ pub enum EmbedLayout {
 }
 
 #[derive(Clone, PartialEq, Debug, Default)]
-pub struct State {
+pub(crate) struct State {
     /// The URL fragment that encodes the simulation run as of when the dialog opened, or the error from encoding it.
     run_fragment: Option<Result<String, String>>,
     /// The `poster` query parameter, which encodes the preview image's roles and cut links.
@@ -134,7 +134,7 @@ impl Tool for State {
 
 impl State {
     /// Sets the content to embed: `logs`, or else `lesson`, or else the run as it is when the dialog opens.
-    pub fn prepare(
+    pub(crate) fn prepare(
         &mut self,
         player: &Player,
         lesson: Option<&ShareableLesson>,

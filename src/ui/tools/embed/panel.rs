@@ -16,7 +16,7 @@ const MAX_PREVIEW_SIZE_PX: (u32, u32) = (360, 300);
 /// The horizontal space that the dialog's margins and padding take up.
 const DIALOG_MARGINS_PX: u32 = 64;
 
-pub fn view(state: &State) -> Html {
+pub(crate) fn view(state: &State) -> Html {
     let home = base_url();
     let (preview, actions) = match state.build_embedding() {
         Ok(embedding) => (

@@ -10,7 +10,7 @@ use std::rc::Rc;
 use yew::Callback;
 
 /// Fetches the files for the lesson's SCORM package, downloads it as a ZIP file and dispatches `Message::ScormExportFinished`.
-pub fn save_package(lesson: &PackagedLesson) {
+pub(crate) fn save_package(lesson: &PackagedLesson) {
     // A name without a dot is a course lesson or contains the lesson's text, so there is no lesson file to fetch.
     let is_file = lesson.name.contains('.');
     let lesson_file = is_file.then(|| lesson.name.clone());

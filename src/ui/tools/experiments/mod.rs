@@ -2,7 +2,7 @@
 
 mod view;
 
-pub use view::{view, view_list_button};
+pub(crate) use view::{view, view_list_button};
 
 use crate::ui::player::{Chunk, Effect, Permission, PlaybackHold, Player, Tool, ViewId};
 use crate::ui::storage::RunActions;
@@ -12,7 +12,7 @@ use quorum_view::playground::{ClientSettings, RequestView};
 use quorum_words::tr;
 
 #[derive(Clone, PartialEq, Debug)]
-pub enum Message {
+pub(crate) enum Message {
     ToggleList,
     /// Replaces the run with that of the named experiment.
     Start(String),
@@ -23,7 +23,7 @@ pub enum Message {
 }
 
 #[derive(Default)]
-pub struct State {
+pub(crate) struct State {
     /// The name of the experiment that was started last, and the `Player::run_generation` of its run.
     pub started: Option<(String, u64)>,
     pub is_list_open: bool,
@@ -81,7 +81,7 @@ impl Tool for State {
 
 impl State {
     /// Records that the player's new run belongs to the experiment `name`, or to none.
-    pub fn begin(&mut self, name: Option<String>, player: &mut Player) {
+    pub(crate) fn begin(&mut self, name: Option<String>, player: &mut Player) {
         if name.is_some() {
             // At a fixed speed, the moments that a prompt is about can pass between two frames.
             player.playback.enable_auto_speed();
@@ -90,7 +90,7 @@ impl State {
     }
 
     /// Returns the name of the experiment to which the current run belongs.
-    pub fn active_name(&self, player: &Player) -> Option<&str> {
+    pub(crate) fn active_name(&self, player: &Player) -> Option<&str> {
         let (name, generation) = self.started.as_ref()?;
         (*generation == player.run_generation()).then_some(name)
     }
@@ -100,7 +100,7 @@ impl State {
     }
 
     /// Recomputes the prompt, and holds playback if the user has to act at this moment.
-    pub fn refresh_prompt(
+    pub(crate) fn refresh_prompt(
         &mut self,
         player: &mut Player,
         requests: &[RequestView],
@@ -127,7 +127,7 @@ impl State {
 }
 
 /// Returns the reason why `?experiment=NAME` can't be opened, if any.
-pub fn url_error(name: &str, player: &Player) -> Option<String> {
+pub(crate) fn url_error(name: &str, player: &Player) -> Option<String> {
     let Some(experiment) = Experiment::named(name) else {
         let names: Vec<&str> = EXPERIMENTS.iter().map(|it| it.name).collect();
         let expected = format!("experiment={}", names.join(", "));

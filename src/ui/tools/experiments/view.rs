@@ -9,12 +9,12 @@ use quorum_words::{language, tr};
 use yew::prelude::*;
 
 /// Renders a button that opens the list. It doesn't need the experiments' Wasm chunk.
-pub fn view_list_button(class: &'static str, label: &'static str) -> Html {
+pub(crate) fn view_list_button(class: &'static str, label: &'static str) -> Html {
     html! { <button type="button" {class} data-press="experiments" onclick={on_click(Message::ToggleList)}>{label}</button> }
 }
 
 /// Renders the list if it is open, or else the current prompt. `link_target` is the `target` of the link to a lesson.
-pub fn view(state: &State, player: &Player, link_target: Option<&'static str>) -> Html {
+pub(crate) fn view(state: &State, player: &Player, link_target: Option<&'static str>) -> Html {
     if state.is_list_open {
         return view_list(&player.saved_work.finished_experiments());
     }

@@ -7,14 +7,14 @@ use web_sys::Element;
 use yew::prelude::*;
 
 #[derive(Properties, PartialEq)]
-pub struct MeasuredProps {
+pub(crate) struct MeasuredProps {
     /// The accessible name.
     pub name: &'static str,
     pub children: Html,
 }
 
 #[derive(Default)]
-pub struct Measured {
+pub(crate) struct Measured {
     node: NodeRef,
     observer: Option<SizeObserver>,
 }

@@ -5,8 +5,8 @@ mod quorum_table;
 mod shapes;
 mod states;
 
-pub use quorum_table::{view_quorum_buttons, view_quorum_still};
-pub use states::view_states_still;
+pub(crate) use quorum_table::{view_quorum_buttons, view_quorum_still};
+pub(crate) use states::view_states_still;
 
 use crate::ui::browser::initial_element_size;
 use crate::ui::components::error_alert;
@@ -15,11 +15,11 @@ use measured::Measured;
 use quorum_sim::SimTime;
 use quorum_timeline::Position;
 use quorum_words::tr;
-pub use states::StatesOptions;
+pub(crate) use states::StatesOptions;
 use yew::prelude::*;
 
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-pub enum Message {
+pub(crate) enum Message {
     /// Reports the width and height of the figure's place.
     Resized(u32, u32),
     /// Pauses at this many microseconds after a position.
@@ -27,7 +27,7 @@ pub enum Message {
 }
 
 #[derive(Default)]
-pub struct State {
+pub(crate) struct State {
     size: Option<(f64, f64)>,
 }
 
@@ -53,14 +53,14 @@ impl Tool for State {
 }
 
 /// Renders the *States* view in the stage's place.
-pub fn view_states(state: &State, player: &Player, options: StatesOptions) -> Html {
+pub(crate) fn view_states(state: &State, player: &Player, options: StatesOptions) -> Html {
     state.view_measured(player, tr!("states.title"), &|size| {
         states::view(player, size, options)
     })
 }
 
 /// Renders the quorum table in the stage's place.
-pub fn view_quorum(state: &State, player: &Player) -> Html {
+pub(crate) fn view_quorum(state: &State, player: &Player) -> Html {
     state.view_measured(player, tr!("quorum.title"), &|size| {
         view_quorum_still(player, size)
     })

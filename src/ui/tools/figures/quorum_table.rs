@@ -11,7 +11,7 @@ const MARGIN: f64 = 8.0;
 const BUTTONS_SIZE: (f64, f64) = (340.0, 316.0);
 
 /// Renders the table in the middle of an area of `size`.
-pub fn view_quorum_still(player: &Player, size: (f64, f64)) -> Html {
+pub(crate) fn view_quorum_still(player: &Player, size: (f64, f64)) -> Html {
     view_centred(
         size,
         view(player, (size.0 - 2.0 * MARGIN, size.1 - 2.0 * MARGIN), None),
@@ -19,7 +19,7 @@ pub fn view_quorum_still(player: &Player, size: (f64, f64)) -> Html {
 }
 
 /// Renders the table with rows that pass their number of members to `on_select`.
-pub fn view_quorum_buttons(player: &Player, on_select: &Callback<usize>) -> Html {
+pub(crate) fn view_quorum_buttons(player: &Player, on_select: &Callback<usize>) -> Html {
     view(player, BUTTONS_SIZE, Some(on_select))
 }
 

@@ -6,7 +6,7 @@ use quorum_view::stage::geometry::{Point, Rect, format_coord};
 use yew::prelude::*;
 
 /// Renders a figure of `size`, drawn at `scale`.
-pub fn view_svg(
+pub(crate) fn view_svg(
     class: &'static str,
     (width, height): (f64, f64),
     scale: f64,
@@ -18,11 +18,11 @@ pub fn view_svg(
 }
 
 /// Renders a figure in the middle of an area of `size`.
-pub fn view_centred((width, height): (f64, f64), figure: Html) -> Html {
+pub(crate) fn view_centred((width, height): (f64, f64), figure: Html) -> Html {
     html! { <div class="figure-centred" style={format!("width:{}px;height:{}px", format_coord(width), format_coord(height))}>{figure}</div> }
 }
 
-pub fn view_rect(class: &'static str, rect: Rect, corner: f64) -> Html {
+pub(crate) fn view_rect(class: &'static str, rect: Rect, corner: f64) -> Html {
     html! {
         <rect {class} x={format_coord(rect.left)} y={format_coord(rect.top)} width={format_coord(rect.width())} height={format_coord(rect.height())}
             rx={format_coord(corner)} />
@@ -31,7 +31,7 @@ pub fn view_rect(class: &'static str, rect: Rect, corner: f64) -> Html {
 
 /// Renders a label, which screen readers skip: the element that it belongs to has a description.
 /// It must not be inside a button, whose name would then have to contain its text.
-pub fn view_label(class: &'static str, label: &Label) -> Html {
+pub(crate) fn view_label(class: &'static str, label: &Label) -> Html {
     let anchor = match label.align {
         Align::Start => "start",
         Align::Middle => "middle",
@@ -41,11 +41,11 @@ pub fn view_label(class: &'static str, label: &Label) -> Html {
     html! { <g {class} text-anchor={anchor} aria-hidden="true">{view_text_lines(&label.lines, (x, label.bounds.top), label.font_size)}</g> }
 }
 
-pub fn view_optional_label(class: &'static str, label: Option<&Label>) -> Html {
+pub(crate) fn view_optional_label(class: &'static str, label: Option<&Label>) -> Html {
     label.map(|it| view_label(class, it)).unwrap_or_default()
 }
 
 /// Returns the path command `command` with its point.
-pub fn path_to(command: &str, to: Point) -> String {
+pub(crate) fn path_to(command: &str, to: Point) -> String {
     format!("{command}{} {}", format_coord(to.x), format_coord(to.y))
 }

@@ -21,7 +21,7 @@ const ARROW_HEAD_LENGTH: f64 = 8.0;
 const HATCH_SPACING: f64 = 7.0;
 
 #[derive(Clone, Copy, Default)]
-pub struct StatesOptions {
+pub(crate) struct StatesOptions {
     /// The member whose card is open.
     pub open_member: Option<NodeId>,
     /// Whether the terms after the playhead are drawn.
@@ -45,9 +45,11 @@ pub(super) fn view(player: &Player, size: (f64, f64), options: StatesOptions) ->
 }
 
 /// Renders the view without controls in an area of `size`, for an image or a printout.
-pub fn view_states_still(player: &Player, size: (f64, f64)) -> Html {
-    let mut viewport = Viewport::default();
-    viewport.size = size;
+pub(crate) fn view_states_still(player: &Player, size: (f64, f64)) -> Html {
+    let viewport = Viewport {
+        size,
+        ..Viewport::default()
+    };
     view_centred(
         size,
         Drawing {

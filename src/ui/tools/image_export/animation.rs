@@ -13,7 +13,7 @@ use web_sys::Element;
 use yew::prelude::*;
 
 #[derive(Properties, PartialEq)]
-pub struct AnimationProps {
+pub(crate) struct AnimationProps {
     /// A change to any of these cancels the export.
     pub inputs: AnimationInputs,
     pub file_name: String,
@@ -24,7 +24,7 @@ pub struct AnimationProps {
     pub notes: Html,
 }
 
-pub enum AnimationMessage {
+pub(crate) enum AnimationMessage {
     /// Reports the width of the preview.
     Resized(f64),
     TogglePreview,
@@ -37,7 +37,7 @@ pub enum AnimationMessage {
     Encoded(Option<Vec<u8>>),
 }
 
-pub struct AnimatedImage<D> {
+pub(crate) struct AnimatedImage<D> {
     player: Player,
     /// The index of the frame that is drawn.
     index: usize,

@@ -17,7 +17,7 @@ use std::marker::PhantomData;
 use yew::prelude::*;
 
 /// Renders the invisible component that draws `script`. `on_progress` receives the share of a GIF that is done.
-pub fn view_block_drawer<D: Drawings>(
+pub(crate) fn view_block_drawer<D: Drawings>(
     script: &str,
     format: ImageFormat,
     on_progress: Callback<f64>,

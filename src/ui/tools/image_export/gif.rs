@@ -17,7 +17,7 @@ use yew::prelude::*;
 
 /// The inputs that determine a GIF.
 #[derive(Clone, PartialEq)]
-pub struct AnimationInputs {
+pub(crate) struct AnimationInputs {
     /// The player to copy.
     pub player: Shared<Player>,
     /// The frames, which are empty while they are planned.
@@ -33,7 +33,7 @@ pub struct AnimationInputs {
 
 impl AnimationInputs {
     /// Returns the inputs for all frames of `clip`, in the light theme.
-    pub fn new(player: Shared<Player>, clip: &Clip, view: ImageView) -> AnimationInputs {
+    pub(crate) fn new(player: Shared<Player>, clip: &Clip, view: ImageView) -> AnimationInputs {
         AnimationInputs {
             player,
             frames: clip.frames().clone(),
@@ -46,12 +46,12 @@ impl AnimationInputs {
         }
     }
 
-    pub fn copy_player(&self) -> Player {
+    pub(crate) fn copy_player(&self) -> Player {
         self.player.copy_for_image(self.player.session.clone())
     }
 
     /// Moves `player` to the frame at `index`.
-    pub fn seek(&self, player: &mut Player, index: usize) {
+    pub(crate) fn seek(&self, player: &mut Player, index: usize) {
         let frame = self.frames.get(index);
         let position = frame.map_or(self.placeholder, |it| it.position);
         player.session.seek_position(position);
@@ -59,7 +59,7 @@ impl AnimationInputs {
     }
 
     /// Renders the frame at `index`, at which `player` must be.
-    pub fn view_frame<D: Drawings>(&self, player: &Player, index: usize) -> Html {
+    pub(crate) fn view_frame<D: Drawings>(&self, player: &Player, index: usize) -> Html {
         let frame = self.frames.get(index);
         let at_placeholder = || {
             let mut captions = self.captions.iter();
@@ -77,7 +77,7 @@ impl AnimationInputs {
 }
 
 #[derive(Properties, PartialEq)]
-pub struct GifProps {
+pub(crate) struct GifProps {
     pub inputs: AnimationInputs,
     /// Receives the number of frames that are encoded.
     pub on_progress: Callback<usize>,
@@ -86,7 +86,7 @@ pub struct GifProps {
 }
 
 /// A canvas that shows each frame as it is encoded. It ignores changes of its properties, and removing it cancels it.
-pub struct GifDrawer<D> {
+pub(crate) struct GifDrawer<D> {
     player: Player,
     /// The index of the frame that is drawn.
     index: usize,

@@ -13,10 +13,10 @@ use std::rc::Rc;
 use yew::prelude::*;
 
 /// The drawn panels, or the reason why there are none.
-pub type HandoutResult = Result<Rc<DrawnHandout>, String>;
+pub(crate) type HandoutResult = Result<Rc<DrawnHandout>, String>;
 
 #[derive(Properties, PartialEq)]
-pub struct HandoutProps {
+pub(crate) struct HandoutProps {
     pub source: ScenarioSource,
     pub is_dark: bool,
     pub on_done: Callback<HandoutResult>,
@@ -24,7 +24,7 @@ pub struct HandoutProps {
 
 /// An invisible component that plays a scenario, and then draws and copies one panel per task. It ignores changes of its
 /// properties, so give it a key.
-pub struct HandoutDrawer<D> {
+pub(crate) struct HandoutDrawer<D> {
     job: Job,
     drawings: PhantomData<D>,
 }

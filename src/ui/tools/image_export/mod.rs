@@ -13,9 +13,9 @@ mod range;
 mod still;
 mod storyboard;
 
-pub use block_image::view_block_drawer;
-pub use panel::{PanelInputs, view};
-pub use still::StillSource;
+pub(crate) use block_image::view_block_drawer;
+pub(crate) use panel::{PanelInputs, view};
+pub(crate) use still::StillSource;
 
 use crate::ui::browser::{capture_svgs, unix_time_us};
 use crate::ui::player::{Chunk, Effect, Player, Tool, dispatcher};
@@ -42,15 +42,15 @@ const EXCLUDED_SELECTOR: &str =
 /// The width and height of an animation, and of a still with the log and the status line.
 const FRAME_SIZE_PX: (u16, u16) = (1_280, 720);
 /// The size for which a frame is laid out. It is then scaled up, so that its text can be read in a column of notes.
-pub const LAYOUT_SIZE: (f64, f64) = (832.0, 468.0);
+pub(crate) const LAYOUT_SIZE: (f64, f64) = (832.0, 468.0);
 /// The size of a still that has only the *States* view, the sequence diagram or the quorum table.
-pub const FIGURE_IMAGE_SIZE: (f64, f64) = (1_020.0, 560.0);
+pub(crate) const FIGURE_IMAGE_SIZE: (f64, f64) = (1_020.0, 560.0);
 /// The limits of one slice of planning: wall-clock microseconds, and simulation events.
 const SLICE_US: i64 = 30_000;
 const SLICE_EVENTS: u32 = 2_000;
 
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Default)]
-pub enum ImageKind {
+pub(crate) enum ImageKind {
     Animation,
     #[default]
     Still,
@@ -58,7 +58,7 @@ pub enum ImageKind {
 }
 
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-pub enum ImageView {
+pub(crate) enum ImageView {
     Single(BlockView),
     /// The view of each step of a scenario, which is offered for an animation.
     Scripted,
@@ -80,14 +80,14 @@ impl ImageView {
 }
 
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Default)]
-pub enum StillFormat {
+pub(crate) enum StillFormat {
     #[default]
     Png,
     Svg,
 }
 
 #[derive(Clone, PartialEq, Debug)]
-pub enum Message {
+pub(crate) enum Message {
     SetKind(ImageKind),
     SetView(ImageView),
     SetDark(bool),
@@ -117,7 +117,7 @@ pub enum Message {
 
 /// The properties of a frame, apart from the moment that it shows.
 #[derive(Clone, Copy, PartialEq)]
-pub struct FrameOptions<'a> {
+pub(crate) struct FrameOptions<'a> {
     pub view: BlockView,
     pub motion: MessageMotion,
     /// The scenario's title, which may be empty.
@@ -133,7 +133,10 @@ pub struct FrameOptions<'a> {
 
 impl FrameOptions<'_> {
     /// Returns the options for a paused picture without a caption.
-    pub fn at_rest(view: BlockView, step: Option<(Position, Position)>) -> FrameOptions<'static> {
+    pub(crate) fn at_rest(
+        view: BlockView,
+        step: Option<(Position, Position)>,
+    ) -> FrameOptions<'static> {
         FrameOptions {
             view,
             motion: MessageMotion::Resting,
@@ -178,7 +181,7 @@ impl FrameOptions<'_> {
 }
 
 /// The drawings of an image. The page supplies them, because they are those of other tools.
-pub trait Drawings: 'static {
+pub(crate) trait Drawings: 'static {
     /// Renders the cluster with its log and its status line, in [`LAYOUT_SIZE`].
     fn frame(player: &Player, options: FrameOptions) -> Html;
     /// Renders the ring alone, for a storyboard.
@@ -188,7 +191,7 @@ pub trait Drawings: 'static {
 }
 
 /// The state of the page when the dialog opens.
-pub struct ScreenState {
+pub(crate) struct ScreenState {
     pub view: ImageView,
     pub is_dark: bool,
     /// Whether the screen has a question or typed logs. The rest of the run could give away the answer, or is not on screen.
@@ -228,7 +231,7 @@ struct OpenRun {
 }
 
 #[derive(Default)]
-pub struct State {
+pub(crate) struct State {
     run: Option<OpenRun>,
     kind: ImageKind,
     view: ImageView,
@@ -305,16 +308,16 @@ impl Tool for State {
 }
 
 impl State {
-    pub fn is_prepared(&self) -> bool {
+    pub(crate) fn is_prepared(&self) -> bool {
         self.run.is_some()
     }
 
-    pub fn is_drawing_for_host(&self) -> bool {
+    pub(crate) fn is_drawing_for_host(&self) -> bool {
         self.host_call.is_some()
     }
 
     /// Copies the run, and starts to plan its animation.
-    pub fn prepare(&mut self, player: &Player, screen: ScreenState) {
+    pub(crate) fn prepare(&mut self, player: &Player, screen: ScreenState) {
         let clip = Clip::new(&player.session, screen.script);
         let run = OpenRun {
             scenario: screen.source.filter(|_| !clip.captions().is_empty()),
@@ -345,17 +348,17 @@ impl State {
         (self.run, self.view, self.is_dark) = (Some(run), view, screen.is_dark);
     }
 
-    pub fn kind(&self) -> ImageKind {
+    pub(crate) fn kind(&self) -> ImageKind {
         self.kind
     }
 
     /// Returns the options for the still, while the dialog is open.
-    pub fn still_options(&self) -> Option<FrameOptions<'_>> {
+    pub(crate) fn still_options(&self) -> Option<FrameOptions<'_>> {
         Some(self.run.as_ref()?.still_options(self.view()))
     }
 
     /// Returns the view of the image. A storyboard has the ring, unless its scenario chooses the views.
-    pub fn view(&self) -> ImageView {
+    pub(crate) fn view(&self) -> ImageView {
         match (self.kind, self.view) {
             (ImageKind::Storyboard, _) | (ImageKind::Animation, ImageView::SideBySide) => {
                 ImageView::default()
@@ -369,12 +372,12 @@ impl State {
     }
 
     /// Returns the player for a still.
-    pub fn still_player(&self) -> Option<&Player> {
+    pub(crate) fn still_player(&self) -> Option<&Player> {
         Some(&self.run.as_ref()?.still)
     }
 
     /// Returns the run, with the playhead where a link from the image should open it.
-    pub fn linked_session(&self) -> Option<Session> {
+    pub(crate) fn linked_session(&self) -> Option<Session> {
         let run = self.run.as_ref()?;
         let mut session = run.still.session.clone();
         if let Some(range) = self.range().filter(|_| self.kind != ImageKind::Still) {
@@ -488,14 +491,14 @@ impl OpenRun {
 }
 
 /// Renders the storyboard for a printout, and returns it after its title, which may be empty.
-pub fn view_printed_storyboard<D: Drawings>(state: &State) -> (String, Html) {
+pub(crate) fn view_printed_storyboard<D: Drawings>(state: &State) -> (String, Html) {
     let scenario = state.run.as_ref().and_then(|it| it.scenario.as_ref());
     let handout = scenario.and_then(handout::view_printed::<D>);
     handout.unwrap_or_else(|| (String::new(), storyboard::view_printed::<D>(state)))
 }
 
 /// Renders the invisible component that draws the panels for which the host page has asked.
-pub fn view_handout_for_host<D: Drawings>(state: &State) -> Html {
+pub(crate) fn view_handout_for_host<D: Drawings>(state: &State) -> Html {
     html! {
         if let Some((id, script)) = &state.host_call {
             <HandoutDrawer<D> key={*id as u64} source={ScenarioSource::Script(script.clone())} is_dark=false

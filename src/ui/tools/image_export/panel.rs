@@ -25,7 +25,7 @@ use quorum_words::tr;
 use yew::prelude::*;
 
 /// The parts of the tab that depend on the screen.
-pub struct PanelInputs<'a> {
+pub(crate) struct PanelInputs<'a> {
     /// The still of the chosen view, without the log and the status line. `None` if the screen has no image.
     pub bare_still: Option<StillSource>,
     /// The description of the still, if that doesn't show the run.
@@ -36,7 +36,7 @@ pub struct PanelInputs<'a> {
     pub prints_lesson: bool,
 }
 
-pub fn view<D: Drawings>(state: &State, inputs: PanelInputs) -> Html {
+pub(crate) fn view<D: Drawings>(state: &State, inputs: PanelInputs) -> Html {
     let (Some(run), Some(bare_still)) = (&state.run, inputs.bare_still.clone()) else {
         return html! { <><p>{tr!("image.none")}</p><div>{view_print_button(inputs.prints_lesson)}</div></> };
     };

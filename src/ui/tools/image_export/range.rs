@@ -12,7 +12,7 @@ use yew::prelude::*;
 /// The number of positions that a handle can take per percent of the track.
 const STEPS_PER_PERCENT: u32 = 2;
 
-pub fn view(clip: &Clip, range: TimeRange) -> Html {
+pub(crate) fn view(clip: &Clip, range: TimeRange) -> Html {
     let [from, to] = [range.from, range.to].map(|at| clip.track().percent_at(at));
     let handle = |id: &'static str,
                   name: &'static str,

@@ -14,7 +14,7 @@ use std::rc::Rc;
 use yew::prelude::*;
 
 #[derive(Clone, PartialEq)]
-pub enum StillSource {
+pub(crate) enum StillSource {
     /// A drawing that is cropped to its content.
     Drawing(Html),
     /// A frame like those of an animation.
@@ -28,7 +28,7 @@ pub enum StillSource {
 }
 
 #[derive(Properties, PartialEq)]
-pub struct StillProps {
+pub(crate) struct StillProps {
     pub source: StillSource,
     /// A text that changes whenever the drawings do. Copying them again for each typed letter would be slow.
     pub drawing_key: String,
@@ -43,7 +43,7 @@ pub struct StillProps {
 }
 
 #[derive(Default)]
-pub struct StillImage {
+pub(crate) struct StillImage {
     /// The copied drawings, and their `drawing_key`.
     captured: Option<(String, Vec<SvgFragment>)>,
 }

@@ -27,7 +27,7 @@ pub(super) struct Storyboard {
 
 impl Storyboard {
     /// Chooses the panels for `range` of the player's run, unless it has them.
-    pub fn refresh(&mut self, player: &Player, range: TimeRange) {
+    pub(crate) fn refresh(&mut self, player: &Player, range: TimeRange) {
         if self.range.replace(range) == Some(range) {
             return;
         }
@@ -53,28 +53,28 @@ impl Storyboard {
             .into();
     }
 
-    pub fn set_caption(&mut self, index: usize, text: String) {
+    pub(crate) fn set_caption(&mut self, index: usize, text: String) {
         if let Some(panel) = self.panels.get_mut(index) {
             panel.caption = text;
         }
     }
 
     /// Returns the time and the caption of each panel.
-    pub fn labels(&self) -> Vec<(SimTime, String)> {
+    pub(crate) fn labels(&self) -> Vec<(SimTime, String)> {
         self.panels
             .iter()
             .map(|it| (it.player.frame().time, it.caption.clone()))
             .collect()
     }
 
-    pub fn view_drawings<D: Drawings>(&self) -> Html {
+    pub(crate) fn view_drawings<D: Drawings>(&self) -> Html {
         self.panels
             .iter()
             .map(|it| D::ring(&it.player, PANEL_SIZE_PX))
             .collect()
     }
 
-    pub fn view_caption_fields(&self) -> Html {
+    pub(crate) fn view_caption_fields(&self) -> Html {
         let fields = self.panels.iter().enumerate().map(|(index, panel)| {
             let oninput = on_input(move |text| Message::SetPanelCaption(index, text));
             html! {
@@ -86,7 +86,7 @@ impl Storyboard {
 }
 
 /// Renders the panels for a printout.
-pub fn view_printed<D: Drawings>(state: &State) -> Html {
+pub(crate) fn view_printed<D: Drawings>(state: &State) -> Html {
     let panels = state.run.iter().flat_map(|run| &run.storyboard.panels);
     let figures = panels.enumerate().map(|(index, panel)| {
         html! {

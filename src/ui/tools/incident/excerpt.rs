@@ -10,7 +10,7 @@ const MAX_LINE_BYTES: usize = 2_000;
 
 /// A range of consecutive lines from one etcd log file.
 #[derive(Clone, PartialEq, Debug)]
-pub struct LogExcerpt {
+pub(crate) struct LogExcerpt {
     pub file_name: String,
     /// The log line that the user clicked, which is highlighted.
     pub selected_line: LineRef,
@@ -20,7 +20,11 @@ pub struct LogExcerpt {
 
 impl LogExcerpt {
     /// Returns the log excerpt around `line`. For an incident that was saved without its logs, it has only that line.
-    pub fn around(reader: &Reader, incident: &Incident, line: LineRef) -> Option<LogExcerpt> {
+    pub(crate) fn around(
+        reader: &Reader,
+        incident: &Incident,
+        line: LineRef,
+    ) -> Option<LogExcerpt> {
         let excerpt = LogExcerpt {
             file_name: incident.file_name_of(line).to_owned(),
             selected_line: line,
@@ -38,7 +42,7 @@ impl LogExcerpt {
     }
 
     /// Returns the excerpt scrolled down or up by half its length, or `None` if there are no lines there.
-    pub fn scrolled(&self, reader: &Reader, down: bool) -> Option<LogExcerpt> {
+    pub(crate) fn scrolled(&self, reader: &Reader, down: bool) -> Option<LogExcerpt> {
         let first = self.lines.first()?.0;
         let from = if down {
             first + MAX_LINES / 2

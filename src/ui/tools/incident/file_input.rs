@@ -8,7 +8,7 @@ use quorum_words::tr;
 use web_sys::File;
 use yew::prelude::*;
 
-pub fn read_files(files: Vec<File>) {
+pub(crate) fn read_files(files: Vec<File>) {
     if files.is_empty() {
         return;
     }
@@ -21,7 +21,7 @@ pub fn read_files(files: Vec<File>) {
 }
 
 /// Renders the form for opening etcd logs, which is shown until an incident is loaded.
-pub fn view_form(state: &State) -> Html {
+pub(crate) fn view_form(state: &State) -> Html {
     let onchange = |event: Event| read_files(take_selected_files(&event));
     html! {
         <section class="incident-open" aria-labelledby="incident-title">
@@ -45,7 +45,7 @@ pub fn view_form(state: &State) -> Html {
 }
 
 /// Renders the file picker that adds more logs to the open incident.
-pub fn view_add_button() -> Html {
+pub(crate) fn view_add_button() -> Html {
     let onchange = |event: Event| read_files(take_selected_files(&event));
     html! {
         <label class="btn file">
@@ -56,7 +56,7 @@ pub fn view_add_button() -> Html {
 }
 
 /// Renders the progress bar and cancel button of a file read. `read` and `total` are in bytes.
-pub fn view_progress(read: u64, total: u64) -> Html {
+pub(crate) fn view_progress(read: u64, total: u64) -> Html {
     let mb = |bytes: u64| format!("{}.{}", bytes >> 20, ((bytes % (1 << 20)) * 10) >> 20);
     let text = tr!("incident.reads", read = mb(read), all = mb(total));
     html! {
@@ -69,7 +69,7 @@ pub fn view_progress(read: u64, total: u64) -> Html {
 }
 
 /// Returns whether a dropped file's name marks it as an etcd log or a saved incident, rather than a run or a lesson.
-pub fn is_log_or_incident_file(name: &str) -> bool {
+pub(crate) fn is_log_or_incident_file(name: &str) -> bool {
     let extensions = [".log", ".gz", ".json", ".jsonl", ".csv", ".quorum-incident"];
     name.contains(".log.") || extensions.iter().any(|end| name.ends_with(end))
 }

@@ -4,7 +4,7 @@ use crate::ui::browser::{AbortHandle, FileEvent};
 use quorum_incident::LineRef;
 
 #[derive(Clone, PartialEq, Debug)]
-pub enum Message {
+pub(crate) enum Message {
     /// Reports that reading of the chosen or dropped files has started, with their total size in bytes.
     ReadStarted(AbortHandle, u64),
     /// Reports progress in reading the user's files. The `AbortHandle` identifies the read operation.

@@ -10,9 +10,9 @@ mod message;
 mod tests;
 mod view;
 
-pub use file_input::{is_log_or_incident_file, read_files};
-pub use message::Message;
-pub use view::view;
+pub(crate) use file_input::{is_log_or_incident_file, read_files};
+pub(crate) use message::Message;
+pub(crate) use view::view;
 
 use crate::ui::browser::{AbortHandle, FileEvent, base_url, unix_time_us};
 use crate::ui::player::{Chunk, Effect, Player, Tool};
@@ -39,7 +39,7 @@ struct ActiveRead {
 }
 
 #[derive(Default)]
-pub struct State {
+pub(crate) struct State {
     active_read: Option<ActiveRead>,
     /// The etcd logs read so far. They are kept only in memory.
     log_reader: Box<Reader>,
@@ -175,17 +175,17 @@ impl Tool for State {
 }
 
 impl State {
-    pub fn has_incident(&self) -> bool {
+    pub(crate) fn has_incident(&self) -> bool {
         !self.incident.has_no_etcd_logs()
     }
 
     /// Returns the encoded incident from the URL fragment, if the incident was opened from a link.
-    pub fn url_fragment(&self) -> Option<&str> {
+    pub(crate) fn url_fragment(&self) -> Option<&str> {
         self.url_fragment.as_deref()
     }
 
     /// Cancels any file read, and discards the incident and its logs.
-    pub fn clear(&mut self, player: &mut Player) {
+    pub(crate) fn clear(&mut self, player: &mut Player) {
         self.cancel_read();
         *self = State::default();
         player.emit(Effect::ShowIncident(None));

@@ -20,7 +20,7 @@ const INITIALLY_SHOWN_FINDINGS: usize = 12;
 const INITIALLY_SHOWN_WARNINGS: usize = 3;
 
 /// Renders the incident panel: the form for opening logs, a log excerpt, or the findings.
-pub fn view(state: &State) -> Html {
+pub(crate) fn view(state: &State) -> Html {
     // The excerpt replaces the findings, because on a small screen it would be out of sight below them.
     let read = state.active_read.as_ref();
     match &state.excerpt {

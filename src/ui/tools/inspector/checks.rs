@@ -12,7 +12,7 @@ use quorum_view::recovery::discarded_writes;
 use quorum_words::{key, tr};
 use yew::prelude::*;
 
-pub fn view(view: &ChecksView, player: &Player) -> Html {
+pub(crate) fn view(view: &ChecksView, player: &Player) -> Html {
     let checker = player.session.checker();
     let is_checked = |row: &CheckRow| checker.is_checking(row.property);
     html! {

@@ -11,7 +11,7 @@ use quorum_view::{ClientView, Names, OutcomeView, client_name};
 use quorum_words::tr;
 use yew::prelude::*;
 
-pub fn view(id: ClientId, player: &Player) -> Html {
+pub(crate) fn view(id: ClientId, player: &Player) -> Html {
     let names = &player.side_panel_frame().names;
     let notice = error_alert("client-error", player.error_for_view(ViewId::Selected));
     let mut workers = player.kubernetes().iter().flat_map(|demo| &demo.workers);

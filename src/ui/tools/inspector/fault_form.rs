@@ -10,7 +10,7 @@ use quorum_words::tr;
 use yew::prelude::*;
 
 /// Renders the fault form for the current selection. The form starts collapsed unless a client is selected.
-pub fn view_form(player: &Player) -> Html {
+pub(crate) fn view_form(player: &Player) -> Html {
     memo(player.selection().clone())
 }
 

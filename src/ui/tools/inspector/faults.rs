@@ -7,7 +7,7 @@ use quorum_words::{key, tr, tr_with};
 use yew::prelude::*;
 
 /// Renders the list of temporary and scheduled faults, or nothing if there are none.
-pub fn view_faults(frame: &SharedFrame) -> Html {
+pub(crate) fn view_faults(frame: &SharedFrame) -> Html {
     if frame.faults.is_empty() {
         return Html::default();
     }

@@ -8,7 +8,7 @@ use quorum_view::commands::CommandTarget;
 use quorum_words::tr;
 use yew::prelude::*;
 
-pub fn view(from: Address, to: Address, player: &Player) -> Html {
+pub(crate) fn view(from: Address, to: Address, player: &Player) -> Html {
     html! {
         <div class="sect" data-testid="link">
             <b class="title">{target_name(CommandTarget::Link(from, to), &player.side_panel_frame().names)}</b>

@@ -17,7 +17,7 @@ use quorum_workbench::cluster_export;
 use yew::prelude::*;
 
 #[derive(Default)]
-pub struct State {
+pub(crate) struct State {
     /// Whether the section with the member's etcd command line is expanded.
     pub(super) shows_start_command: bool,
     /// The command line that would start the member in real etcd, or `None` while that section is collapsed.
@@ -27,14 +27,14 @@ pub struct State {
 }
 
 impl State {
-    pub fn refresh(&mut self, player: &Player) {
+    pub(crate) fn refresh(&mut self, player: &Player) {
         let (world, member) = (player.session.world(), player.selected_member());
         self.disk_contents = disk_view(&player.session, member);
         let command = || cluster_export::multiline_start_command(world, member);
         self.start_command = self.shows_start_command.then(command);
     }
 
-    pub fn view(&self, player: &Player, buttons: Html) -> Html {
+    pub(crate) fn view(&self, player: &Player, buttons: Html) -> Html {
         let names = &player.side_panel_frame().names;
         let Some(member) = player.side_panel_frame().member(player.selected_member()) else {
             let text = tr!(

@@ -13,7 +13,7 @@ use quorum_view::names::format_seconds;
 use quorum_words::{key, tr, tr_with};
 use yew::prelude::*;
 
-pub fn view(player: &Player) -> Html {
+pub(crate) fn view(player: &Player) -> Html {
     let Some(message) = player.selected_message() else {
         return html! { <div class="sect"><p class="faint">{tr!("message.gone")}</p></div> };
     };

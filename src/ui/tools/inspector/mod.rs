@@ -10,20 +10,20 @@ mod checks;
 mod client;
 mod fault_form;
 mod faults;
-pub mod keys;
+pub(crate) mod keys;
 mod link;
-pub mod member;
+pub(crate) mod member;
 mod message;
 mod network;
-pub mod operations;
+pub(crate) mod operations;
 mod recent_events;
 mod tabs;
 #[cfg(test)]
 mod test_support;
 #[cfg(test)]
 mod tests;
-pub mod topology;
-pub mod why;
+pub(crate) mod topology;
+pub(crate) mod why;
 
 use crate::ui::components::{sheet_header, target_name};
 use crate::ui::player::{
@@ -39,7 +39,7 @@ use tabs::Tabs;
 use yew::prelude::*;
 
 #[derive(Clone, PartialEq, Debug)]
-pub enum Message {
+pub(crate) enum Message {
     /// Reports that the inspector became visible (`true`) or hidden.
     SetVisible(bool),
     /// Selects a client that has not sent a request yet.
@@ -74,7 +74,7 @@ impl_dispatch! {
 }
 
 #[derive(Default)]
-pub struct State {
+pub(crate) struct State {
     is_hidden: bool,
     member_state: member::State,
     pub why: why::State,
@@ -165,7 +165,7 @@ impl Tool for State {
 impl State {
     /// Returns the playhead position that the *Why?* or checks tab was last computed for, or `None` for other tabs.
     #[cfg(test)]
-    pub fn computed_at(&self, page: ViewId) -> Option<quorum_timeline::Position> {
+    pub(crate) fn computed_at(&self, page: ViewId) -> Option<quorum_timeline::Position> {
         match page {
             ViewId::Why => Some(self.why.current_position),
             ViewId::Checks => self.checks.as_ref().map(|view| view.now),
@@ -175,7 +175,7 @@ impl State {
 
     /// Returns the number of keys listed in the keys tab, or 0 while it is hidden.
     #[cfg(test)]
-    pub fn key_count(&self) -> usize {
+    pub(crate) fn key_count(&self) -> usize {
         self.keys.view_model.as_ref().map_or(0, |view| view.total)
     }
 }
@@ -204,7 +204,7 @@ fn reset_setting(command: Command, player: &mut Player) {
 
 /// Renders the inspector's header and tabs around `body`, the content of `page`. In layouts where the inspector is a
 /// drawer, `open` is whether the drawer is open. `resizer` is the drag handle that changes the inspector's width.
-pub fn view(page: ViewId, body: Html, player: &Player, open: bool, resizer: Html) -> Html {
+pub(crate) fn view(page: ViewId, body: Html, player: &Player, open: bool, resizer: Html) -> Html {
     let selected = match player.selection().target {
         // The names of both ends would be too long for a tab label.
         CommandTarget::Link(..) => tr!("why.tab.selected").to_owned(),
@@ -222,7 +222,12 @@ pub fn view(page: ViewId, body: Html, player: &Player, open: bool, resizer: Html
 }
 
 /// Renders the content of a tab. `member_buttons` has the screen's own buttons for a selected member.
-pub fn view_page(state: &State, page: ViewId, player: &Player, member_buttons: Html) -> Html {
+pub(crate) fn view_page(
+    state: &State,
+    page: ViewId,
+    player: &Player,
+    member_buttons: Html,
+) -> Html {
     let names = &player.side_panel_frame().names;
     let selected = match (page, player.selection().target) {
         (ViewId::Why, _) => return why::view_panel(&state.why, names),

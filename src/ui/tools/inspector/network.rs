@@ -14,7 +14,7 @@ use yew::prelude::*;
 const MAX_LISTED_LINKS: usize = 40;
 
 /// Renders the network page, starting with the members' regions and zones.
-pub fn view(topology: &topology::State, player: &Player) -> Html {
+pub(crate) fn view(topology: &topology::State, player: &Player) -> Html {
     let (frame, names) = (player.side_panel_frame(), &player.side_panel_frame().names);
     let links = frame
         .faulty_links

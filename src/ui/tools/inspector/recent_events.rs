@@ -11,7 +11,7 @@ use yew::prelude::*;
 const MAX_EVENTS_WHILE_PLAYING: usize = 14;
 
 /// Renders the most recent events of the simulation run, newest last.
-pub fn view(player: &Player) -> Html {
+pub(crate) fn view(player: &Player) -> Html {
     memo(RecentEventsProps {
         events: player.side_panel_frame().recent_events.clone(),
         member_names: player.side_panel_frame().names.clone(),

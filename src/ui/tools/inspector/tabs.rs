@@ -8,7 +8,7 @@ use quorum_words::tr;
 use yew::prelude::*;
 
 #[derive(Properties, PartialEq)]
-pub struct TabsProps {
+pub(crate) struct TabsProps {
     pub active_page: ViewId,
     /// The label of the inspector's first tab, which shows the selected object: a member's name, for example.
     pub selection_label: String,
@@ -16,7 +16,7 @@ pub struct TabsProps {
 
 /// The inspector's tab bar. It also reports the inspector as hidden while the bar's width is 0 (its drawer is closed).
 #[function_component]
-pub fn Tabs(props: &TabsProps) -> Html {
+pub(crate) fn Tabs(props: &TabsProps) -> Html {
     let node = use_node_ref();
     let tabs = node.clone();
     use_effect_with((), move |()| {

@@ -7,7 +7,7 @@ use quorum_timeline::Session;
 use quorum_view::commands::CommandTarget;
 
 /// Returns a paused player with three members, the leader selected, and `keys` keys named `key0000`, `key0001`, …
-pub fn player_with_keys(keys: usize) -> Player {
+pub(crate) fn player_with_keys(keys: usize) -> Player {
     let mut player = Player::new(Session::new(WorldOptions::with_members(3), 1).unwrap());
     player.playback.is_playing = false;
     player.session.advance(1_000_000);
@@ -21,7 +21,7 @@ pub fn player_with_keys(keys: usize) -> Player {
 }
 
 /// Sends a put request for `key` to the leader and advances the simulation by 5 ms.
-pub fn put(player: &mut Player, key: &str) {
+pub(crate) fn put(player: &mut Player, key: &str) {
     let action = Action::Request {
         client: ClientId(0),
         member: player.session.world().leader().unwrap().id(),
@@ -32,7 +32,7 @@ pub fn put(player: &mut Player, key: &str) {
 }
 
 /// Advances the simulation by `us` microseconds and refreshes the player's frames.
-pub fn advance(player: &mut Player, us: u64) {
+pub(crate) fn advance(player: &mut Player, us: u64) {
     player.session.advance(us);
     player.refresh(0);
     player.sync_side_panels();

@@ -13,7 +13,7 @@ use quorum_workbench::topology::{
 use yew::prelude::*;
 
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-pub enum Message {
+pub(crate) enum Message {
     /// Isolates a region or zone from the rest of the cluster, or reconnects it if it is already isolated.
     ToggleIsolation(Region, Option<Zone>),
     /// Selects the client region whose write latency is broken down by phase.
@@ -25,12 +25,12 @@ pub enum Message {
 }
 
 #[derive(Default)]
-pub struct State {
+pub(crate) struct State {
     client_region: Option<Region>,
 }
 
 impl State {
-    pub fn update(&mut self, message: Message, player: &mut Player) {
+    pub(crate) fn update(&mut self, message: Message, player: &mut Player) {
         let actions = match message {
             Message::ToggleIsolation(region, zone) => {
                 let action = toggle_isolation_action(region, zone, player);
@@ -60,7 +60,7 @@ impl State {
     }
 
     /// Renders the list of regions and zones and the latency table, or nothing if the members have no regions.
-    pub fn view(&self, player: &Player) -> Html {
+    pub(crate) fn view(&self, player: &Player) -> Html {
         let world = player.session.world();
         let (areas, table) = (failure_domains(world), estimate_latencies(world));
         if areas.is_empty() && table.is_none() {

@@ -14,7 +14,7 @@ use std::collections::BTreeMap;
 use yew::prelude::*;
 
 /// Renders the dropdown for switching to another member's point of view. It omits members unknown to the current one.
-pub fn view_member_picker(state: &State, player: &Player) -> Html {
+pub(crate) fn view_member_picker(state: &State, player: &Player) -> Html {
     let Some(known) = &state.knowledge else {
         return Html::default();
     };
@@ -29,7 +29,7 @@ pub fn view_member_picker(state: &State, player: &Player) -> Html {
 }
 
 /// Renders a status line that describes the selected member's most recent action.
-pub fn view_status_line(state: &State, player: &Player) -> Html {
+pub(crate) fn view_status_line(state: &State, player: &Player) -> Html {
     let text = match state.knowledge.as_ref().map(|known| &known.last_decision) {
         Some(Some(action)) => action.clone(),
         Some(None) => tr!("know.only").to_owned(),
@@ -45,7 +45,7 @@ pub fn view_status_line(state: &State, player: &Player) -> Html {
 }
 
 /// Renders a time slider that shows the member's roles over time, and the clock.
-pub fn view_time_slider(player: &Player) -> Html {
+pub(crate) fn view_time_slider(player: &Player) -> Html {
     let session = &player.session;
     let end = session.end().time.0.max(1);
     let mut lanes = session.summary().member_timelines().iter();

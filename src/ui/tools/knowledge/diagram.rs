@@ -13,7 +13,7 @@ use yew::prelude::*;
 const MEMBER_RADIUS: f64 = 30.0;
 const TIMER_RADIUS: f64 = 38.0;
 
-pub fn view_diagram(state: &State) -> Html {
+pub(crate) fn view_diagram(state: &State) -> Html {
     let Some(known) = &state.knowledge else {
         return html! { <div class="knows" /> };
     };

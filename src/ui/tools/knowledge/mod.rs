@@ -6,9 +6,9 @@ mod controls;
 mod diagram;
 mod state_table;
 
-pub use controls::{view_member_picker, view_status_line, view_time_slider};
-pub use diagram::view_diagram;
-pub use state_table::view_own_state;
+pub(crate) use controls::{view_member_picker, view_status_line, view_time_slider};
+pub(crate) use diagram::view_diagram;
+pub(crate) use state_table::view_own_state;
 
 use crate::ui::player::{Chunk, Player, Tool};
 use quorum_cluster::TraceEvent;
@@ -23,7 +23,7 @@ use quorum_view::knowledge::{
 const CROWDED_MEMBER_COUNT: usize = 8;
 
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-pub enum Message {
+pub(crate) enum Message {
     /// Seeks to the selected member's next event (`true`) or previous event (`false`).
     StepToMemberEvent(bool),
     /// Seeks to the time when the selected member cast its vote.
@@ -36,7 +36,7 @@ pub enum Message {
 type HistoryCacheKey = (NodeId, u64, BranchId, u64);
 
 #[derive(Default)]
-pub struct State {
+pub(crate) struct State {
     message_history: Option<(HistoryCacheKey, InboxHistory)>,
     /// The displayed member's knowledge, or `None` if the member does not exist at the playhead.
     pub knowledge: Option<Knowledge>,
@@ -71,7 +71,7 @@ impl Tool for State {
 
 impl State {
     /// Recomputes what `member` knows at the playhead. `arrival` is a message that it has received but not processed.
-    pub fn refresh_member(
+    pub(crate) fn refresh_member(
         &mut self,
         player: &Player,
         member: NodeId,

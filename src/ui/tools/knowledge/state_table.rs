@@ -13,7 +13,7 @@ use quorum_words::tr;
 use yew::prelude::*;
 
 /// Renders the table of one member's state. `can_seek` is whether the user is allowed to move the playhead.
-pub fn view_own_state(state: &State, can_seek: bool) -> Html {
+pub(crate) fn view_own_state(state: &State, can_seek: bool) -> Html {
     let Some(known) = &state.knowledge else {
         return html! { <section class="has" /> };
     };

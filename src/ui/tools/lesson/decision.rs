@@ -14,12 +14,12 @@ use yew::prelude::*;
 
 impl State {
     /// Returns the decision that the lesson is waiting for the student to make, if any.
-    pub fn pending_decision(&self, player: &Player) -> Option<&PlayedDecision> {
+    pub(crate) fn pending_decision(&self, player: &Player) -> Option<&PlayedDecision> {
         self.guide()?.decision().filter(|_| self.is_asking(player))
     }
 
     /// Returns whether the lesson's summary of Raft rules replaces the cluster diagram.
-    pub fn shows_rules_table(&self) -> bool {
+    pub(crate) fn shows_rules_table(&self) -> bool {
         self.guide().is_some_and(shows_rules_table)
     }
 }
@@ -34,13 +34,13 @@ fn raft_rules_by_step(guide: &Guide) -> impl Iterator<Item = (usize, &Takeaway)>
 }
 
 /// Renders the prompt that replaces the status line while the student makes a decision.
-pub fn view_decision_status() -> Html {
+pub(crate) fn view_decision_status() -> Html {
     html! { <div class="say asks"><p><b>{tr!("know.waits")}</b>{" "}{tr!("know.only")}</p></div> }
 }
 
 /// Renders a notice naming the Raft rule broken by the student's decision, to replace the status line. Returns `None`
 /// unless a rule was broken and the lesson has stopped after showing the consequences.
-pub fn view_disabled_rule_notice(state: &State, player: &Player) -> Option<Html> {
+pub(crate) fn view_disabled_rule_notice(state: &State, player: &Player) -> Option<Html> {
     let guide = state.guide()?;
     let is_stopped = guide.phase() == StepPhase::Stopped && !state.is_exploring(player);
     let rule = guide.broken_rule().filter(|_| is_stopped)?;
@@ -58,7 +58,7 @@ pub fn view_disabled_rule_notice(state: &State, player: &Player) -> Option<Html>
 }
 
 /// Renders the curtain animation that reveals the cluster diagram after the student has made a decision.
-pub fn view_reveal_animation(state: &State) -> Html {
+pub(crate) fn view_reveal_animation(state: &State) -> Html {
     let has_decided =
         |guide: &Guide| guide.decision().is_some() && guide.phase() == StepPhase::Playing;
     html! { if state.guide().is_some_and(has_decided) { <div class="curtain" /> } }
@@ -132,7 +132,7 @@ pub(super) fn outcome_announcement(open: &OpenLesson) -> String {
 }
 
 /// Renders the table of all Raft rules that the lesson covers, each with the safety property that it protects.
-pub fn view_rules_table(state: &State) -> Html {
+pub(crate) fn view_rules_table(state: &State) -> Html {
     let Some(open) = &state.open_lesson else {
         return Html::default();
     };

@@ -12,13 +12,13 @@ use web_sys::File;
 use yew::prelude::*;
 
 /// The name of the user's draft lesson. No lesson of the course has this name.
-pub const DRAFT_NAME: &str = "own";
+pub(crate) const DRAFT_NAME: &str = "own";
 /// The initial text of the lesson editor.
-pub const EXAMPLE_LESSON: &str = include_str!("example.md");
+pub(crate) const EXAMPLE_LESSON: &str = include_str!("example.md");
 
 /// Reads a draft lesson from the files that the user chose: either a single file, or one file per language (`en.md`,
 /// `pt.md`, …).
-pub fn read_lesson_files(files: &[File]) {
+pub(crate) fn read_lesson_files(files: &[File]) {
     let too_long = tr!("lesson.too-long");
     let read = |file: &File, on_load| read_text_file(file, MAX_LESSON_BYTES, too_long, on_load);
     let codes = Language::ALL.map(Language::code);
@@ -43,7 +43,7 @@ pub fn read_lesson_files(files: &[File]) {
 }
 
 /// Renders the lesson editor, with the draft's errors or lints below it.
-pub fn view_editor(state: &State) -> Html {
+pub(crate) fn view_editor(state: &State) -> Html {
     let text = state.draft_text();
     let problems = state.error.as_ref().unwrap_or(&state.lint_output);
     html! {

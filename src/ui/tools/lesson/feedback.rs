@@ -7,7 +7,7 @@ use yew::prelude::*;
 const SCROLL_MARGIN_PX: f64 = 6.0;
 
 #[derive(Properties, PartialEq)]
-pub struct FeedbackProps {
+pub(crate) struct FeedbackProps {
     /// The text of the feedback. Each change scrolls it into view.
     pub text: String,
     pub children: Html,
@@ -16,7 +16,7 @@ pub struct FeedbackProps {
 /// A wrapper for the feedback on a task. It scrolls into view when it appears or changes, and when the lesson's text
 /// pane is resized.
 #[function_component]
-pub fn Feedback(props: &FeedbackProps) -> Html {
+pub(crate) fn Feedback(props: &FeedbackProps) -> Html {
     use_effect_with(props.text.clone(), |_| {
         let observer = query_selector(".lesson-text")
             .map(|text| SizeObserver::new(text, |_, _| scroll_into_view()));

@@ -10,7 +10,7 @@ use quorum_words::tr;
 use yew::prelude::*;
 
 /// Renders a notice with a *Back to the lesson* button while the student is exploring outside the lesson's script.
-pub fn view_exploring_notice(state: &State) -> Html {
+pub(crate) fn view_exploring_notice(state: &State) -> Html {
     if !state
         .step_view_model
         .as_ref()
@@ -26,7 +26,7 @@ pub fn view_exploring_notice(state: &State) -> Html {
     }
 }
 
-pub fn view_footer(state: &State) -> Html {
+pub(crate) fn view_footer(state: &State) -> Html {
     let Some(page) = &state.step_view_model else {
         return Html::default();
     };

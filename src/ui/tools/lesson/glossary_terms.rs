@@ -6,7 +6,7 @@ use quorum_words::tr;
 use yew::prelude::*;
 
 /// Renders text with a tooltip on each glossary term that is not in `seen` yet, and adds those terms to `seen`.
-pub fn view_with_tooltips(text: &str, is_bold: bool, seen: &mut Vec<&'static str>) -> Html {
+pub(crate) fn view_with_tooltips(text: &str, is_bold: bool, seen: &mut Vec<&'static str>) -> Html {
     if is_bold && let Some(term) = lookup(text) {
         seen.push(term.key);
         return inline_glossary_term(term.name_and_definition, text);
@@ -25,7 +25,7 @@ pub fn view_with_tooltips(text: &str, is_bold: bool, seen: &mut Vec<&'static str
 }
 
 /// Renders a term's name, followed by the English name if that differs.
-pub fn view_term_name(term: &Term) -> Html {
+pub(crate) fn view_term_name(term: &Term) -> Html {
     html! {
         <>
             {term.name}
@@ -35,7 +35,7 @@ pub fn view_term_name(term: &Term) -> Html {
 }
 
 /// Renders glossary terms with their definitions, and a link to `glossary_url` if given. An empty list renders nothing.
-pub fn view_key_terms(terms: &[&'static Term], glossary_url: Option<String>) -> Html {
+pub(crate) fn view_key_terms(terms: &[&'static Term], glossary_url: Option<String>) -> Html {
     if terms.is_empty() {
         return Html::default();
     }

@@ -7,7 +7,7 @@ use quorum_script::run_immediately;
 ///
 /// # Errors
 /// Returns an error if the statement doesn't parse, is impossible in the current state, or advances time (like `wait`).
-pub fn run_statement(statement: &str, player: &mut Player) -> Result<(), String> {
+pub(crate) fn run_statement(statement: &str, player: &mut Player) -> Result<(), String> {
     let branch = player.session.current_branch();
     run_immediately(statement, &mut player.session)?;
     player.report_new_branch(branch);

@@ -10,7 +10,7 @@ use quorum_view::replication::display_width;
 use quorum_words::tr;
 use yew::prelude::*;
 
-pub fn view_key_table(state: &State, player: &Player) -> Html {
+pub(crate) fn view_key_table(state: &State, player: &Player) -> Html {
     let world = player.session.world();
     let stored = lesson::build_key_table(world);
     let is_highlighted = player.highlights().has_ui_part(UiPart::Keys);

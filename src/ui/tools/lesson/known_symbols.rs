@@ -10,7 +10,7 @@ const MAX_NEW_PER_STEP: usize = 2;
 
 /// The legend symbols that the student has already been shown. Persisted in the browser.
 #[derive(Clone, PartialEq, Eq, Debug, Default)]
-pub struct KnownSymbols {
+pub(crate) struct KnownSymbols {
     known: Vec<LegendSymbol>,
     /// The symbols that the current lesson step introduces.
     pub new_in_this_step: Vec<LegendSymbol>,
@@ -18,7 +18,7 @@ pub struct KnownSymbols {
 
 impl KnownSymbols {
     /// Parses a whitespace-separated list of known symbols. Unrecognized names are ignored.
-    pub fn from_text(text: &str) -> KnownSymbols {
+    pub(crate) fn from_text(text: &str) -> KnownSymbols {
         let named = |name: &str| {
             let mut all = LegendSymbol::CLUSTER_SYMBOLS.into_iter();
             all.find(|symbol| stored_name(*symbol) == name)
@@ -30,19 +30,19 @@ impl KnownSymbols {
     }
 
     /// Serializes the known symbols as a space-separated list of their names.
-    pub fn to_text(&self) -> String {
+    pub(crate) fn to_text(&self) -> String {
         let names: Vec<&str> = self.known.iter().copied().map(stored_name).collect();
         names.join(" ")
     }
 
     /// Marks the symbols that the current lesson step introduced as known.
-    pub fn end_step(&mut self) {
+    pub(crate) fn end_step(&mut self) {
         self.known.append(&mut self.new_in_this_step);
     }
 
     /// Chooses the diagram symbols to explain in a new lesson step: up to `MAX_NEW_PER_STEP` visible symbols that the
     /// student doesn't know yet.
-    pub fn start_step(&mut self, session: &Session, parts: &[UiPart]) {
+    pub(crate) fn start_step(&mut self, session: &Session, parts: &[UiPart]) {
         let all = LegendSymbol::CLUSTER_SYMBOLS.into_iter();
         let new = all.filter(|s| !self.known.contains(s) && is_visible(*s, session, parts));
         self.new_in_this_step = new.take(MAX_NEW_PER_STEP).collect();

@@ -20,7 +20,7 @@ use std::collections::BTreeSet;
 
 /// The place at which a lesson opens, if that isn't only a matter of the saved progress.
 #[derive(Default)]
-pub struct LessonStart {
+pub(crate) struct LessonStart {
     /// The zero-based step that the URL names.
     pub step: Option<usize>,
     /// The place at which this iframe was before its host page reloaded.
@@ -223,7 +223,7 @@ impl State {
     }
 
     /// Reloads the open lesson after the UI language has changed.
-    pub fn reload_for_language(&mut self, player: &mut Player) {
+    pub(crate) fn reload_for_language(&mut self, player: &mut Player) {
         match self.url_id().map(str::to_owned) {
             None => {}
             Some(_) if self.shows_draft() => self.show_draft_translation(player),

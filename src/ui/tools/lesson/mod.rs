@@ -31,25 +31,25 @@ mod submission;
 mod text_pane;
 mod timeline;
 
-pub use decision::{
+pub(crate) use decision::{
     view_decision_status, view_disabled_rule_notice, view_reveal_animation, view_rules_table,
 };
-pub use editor::read_lesson_files;
-pub use footer::{view_exploring_notice, view_footer};
+pub(crate) use editor::read_lesson_files;
+pub(crate) use footer::{view_exploring_notice, view_footer};
 pub(crate) use glossary_terms::{view_key_terms, view_term_name};
-pub use host_script::run_statement;
-pub use key_table::view_key_table;
-pub use known_symbols::KnownSymbols;
-pub use load::LessonStart;
-pub use next_button::scroll_lesson_text;
-pub use picker::view_picker;
+pub(crate) use host_script::run_statement;
+pub(crate) use key_table::view_key_table;
+pub(crate) use known_symbols::KnownSymbols;
+pub(crate) use load::LessonStart;
+pub(crate) use next_button::scroll_lesson_text;
+pub(crate) use picker::view_picker;
 pub(crate) use print::view_printed_terms;
-pub use print::{PrintedStep, printed_steps};
-pub use rewind::{view_rewind_label, view_rewind_notice};
-pub use rich_text::{parse_code_spans, view_with_code};
-pub use submission::FormMessage;
-pub use text_pane::{view_task_instruction, view_text_pane};
-pub use timeline::{view_question_prompt, view_stopped_notice, view_timeline};
+pub(crate) use print::{PrintedStep, printed_steps};
+pub(crate) use rewind::{view_rewind_label, view_rewind_notice};
+pub(crate) use rich_text::{parse_code_spans, view_with_code};
+pub(crate) use submission::FormMessage;
+pub(crate) use text_pane::{view_task_instruction, view_text_pane};
+pub(crate) use timeline::{view_question_prompt, view_stopped_notice, view_timeline};
 
 use crate::ui::browser::ListedLesson;
 use crate::ui::player::{Chunk, Highlights, Player, RefreshFrequency, Tool};
@@ -80,7 +80,7 @@ const CERTAINTY_UI_PARTS: [UiPart; 2] = [UiPart::FailureScenarios, UiPart::Write
 const LESSONS_BEFORE_ROLES: [&str; 2] = ["keys", "one-member"];
 
 #[derive(Clone, PartialEq, Debug)]
-pub enum Message {
+pub(crate) enum Message {
     /// Opens a lesson of the course, a file if the name contains a dot, or the user's draft if it is empty.
     Open(String),
     /// Delivers the result of fetching a lesson: its URL, and its text or an error.
@@ -174,7 +174,7 @@ struct OpenLesson {
 }
 
 #[derive(Default)]
-pub struct State {
+pub(crate) struct State {
     pub course: Shared<Vec<ListedLesson>>,
     pub known_symbols: KnownSymbols,
     /// Whether a learning management system (LMS) grades the student's answers.
@@ -336,70 +336,70 @@ impl Tool for State {
 
 impl State {
     /// Returns whether a lesson is open, is loading, or failed to load.
-    pub fn is_active(&self) -> bool {
+    pub(crate) fn is_active(&self) -> bool {
         self.open_lesson.is_some() || self.loading_name.is_some() || self.error.is_some()
     }
 
     /// Returns whether a lesson is loading and none is open yet, in which case the current run is only a placeholder.
-    pub fn is_awaiting_lesson(&self) -> bool {
+    pub(crate) fn is_awaiting_lesson(&self) -> bool {
         self.loading_name.is_some() && self.open_lesson.is_none()
     }
 
-    pub fn is_loading(&self) -> bool {
+    pub(crate) fn is_loading(&self) -> bool {
         self.loading_name.is_some()
     }
 
     /// Returns the name of the lesson that is loading, or else of the open lesson.
-    pub fn name(&self) -> Option<&str> {
+    pub(crate) fn name(&self) -> Option<&str> {
         let open = self.open_lesson.as_ref().map(|open| &open.name);
         self.loading_name.as_ref().or(open).map(String::as_str)
     }
 
     /// Returns the string that identifies the loading or open lesson in a URL. It is the lesson's name, the whole
     /// encoded text of a lesson shared as a link, or empty for the user's draft.
-    pub fn url_id(&self) -> Option<&str> {
+    pub(crate) fn url_id(&self) -> Option<&str> {
         let open = self.open_lesson.as_ref().map(|open| &open.url_id);
         self.loading_name.as_ref().or(open).map(String::as_str)
     }
 
     /// Returns the open lesson's [`Guide`], which tracks the student's position in it.
-    pub fn guide(&self) -> Option<&Guide> {
+    pub(crate) fn guide(&self) -> Option<&Guide> {
         self.open_lesson.as_ref().map(|open| &open.guide)
     }
 
     /// Returns whether the student knows roles and terms. A lesson from outside the course may assume that.
-    pub fn has_taught_roles(&self) -> bool {
+    pub(crate) fn has_taught_roles(&self) -> bool {
         self.name()
             .is_none_or(|name| !LESSONS_BEFORE_ROLES.contains(&name))
     }
 
     /// Returns the open lesson's name, the zero-based index of the current step, and the number of steps.
-    pub fn name_step_and_count(&self) -> Option<(String, usize, usize)> {
+    pub(crate) fn name_step_and_count(&self) -> Option<(String, usize, usize)> {
         let open = self.open_lesson.as_ref()?;
         let steps = open.guide.lesson().steps.len();
         Some((open.name.clone(), open.guide.step_index(), steps))
     }
 
     /// Returns whether the student's quiz answer is correct, even before its feedback shows, or `None` if unanswered.
-    pub fn is_answer_correct(&self) -> Option<bool> {
+    pub(crate) fn is_answer_correct(&self) -> Option<bool> {
         let guide = self.guide()?;
         let chosen = guide.question()?.choices.get(guide.chosen_answer()?)?;
         Some(chosen.is_correct)
     }
 
-    pub fn phase(&self) -> Option<StepPhase> {
+    pub(crate) fn phase(&self) -> Option<StepPhase> {
         self.guide().map(Guide::phase)
     }
 
     /// Returns whether the student has left the lesson's script to explore the simulation run.
-    pub fn is_exploring(&self, player: &Player) -> bool {
+    pub(crate) fn is_exploring(&self, player: &Player) -> bool {
         let guide = self.guide().filter(|_| !self.is_rewinding());
         guide.is_some_and(|guide| guide.is_exploring(&player.session))
     }
 
     /// Returns the current lesson step's kind, for use in CSS: `"asks"` if the step has a quiz question, or `"does"` if
     /// it has a task. Returns `None` for other steps and once the lesson is finished.
-    pub fn step_css_kind(&self) -> Option<&'static str> {
+    pub(crate) fn step_css_kind(&self) -> Option<&'static str> {
         let guide = self.guide()?;
         match (guide.question(), guide.task()) {
             _ if guide.phase() == StepPhase::Finished => None,
@@ -410,7 +410,7 @@ impl State {
     }
 
     /// Returns the controls that the current task needs, or `None` if there is no task on screen.
-    pub fn task_needs(&self) -> Option<TaskNeeds> {
+    pub(crate) fn task_needs(&self) -> Option<TaskNeeds> {
         TaskNeeds::new(
             self.guide()
                 .filter(|it| it.phase() != StepPhase::Finished)?,
@@ -418,24 +418,24 @@ impl State {
     }
 
     /// Returns whether a quiz question is waiting for the student's answer.
-    pub fn is_asking(&self, player: &Player) -> bool {
+    pub(crate) fn is_asking(&self, player: &Player) -> bool {
         self.phase() == Some(StepPhase::Asking) && !self.is_exploring(player)
     }
 
     /// Returns the link generated for the student's submission, if any.
     #[cfg(test)]
-    pub fn submission_link(&self) -> Option<String> {
+    pub(crate) fn submission_link(&self) -> Option<String> {
         self.submission_form.link.clone()?.ok()
     }
 
     /// Returns the reason why the requested lesson could not be opened.
-    pub fn error(&self) -> Option<&str> {
+    pub(crate) fn error(&self) -> Option<&str> {
         self.error.as_deref()
     }
 
     /// Returns whether `part` (a panel or diagram element) is visible in the current lesson step. A step shows the
     /// parts that it mentions or needs. A step with a task also keeps most of the parts that earlier steps introduced.
-    pub fn shows_ui_part(&self, part: UiPart) -> bool {
+    pub(crate) fn shows_ui_part(&self, part: UiPart) -> bool {
         let task = self.guide().filter(|guide| guide.task().is_some());
         let is_kept = task.is_some_and(|guide| match part {
             // In a console task, the console needs the write form's space unless the task involves a key.
@@ -451,21 +451,21 @@ impl State {
     }
 
     /// Returns whether the current lesson step displays the moment at which the latest write became impossible to lose.
-    pub fn shows_write_certainty(&self) -> bool {
+    pub(crate) fn shows_write_certainty(&self) -> bool {
         CERTAINTY_UI_PARTS
             .iter()
             .any(|&part| self.shows_ui_part(part))
     }
 
     /// Returns whether any lesson step so far has displayed the moment at which a write became impossible to lose.
-    pub fn has_shown_write_certainty(&self) -> bool {
+    pub(crate) fn has_shown_write_certainty(&self) -> bool {
         CERTAINTY_UI_PARTS
             .iter()
             .any(|&p| self.has_introduced_ui_part(p))
     }
 
     /// Returns the key of the next write or read in the lesson's scripts.
-    pub fn upcoming_key(&self) -> Option<String> {
+    pub(crate) fn upcoming_key(&self) -> Option<String> {
         let guide = self.guide()?;
         let steps = guide.played().steps.iter().skip(guide.step_index());
         let mut actions = steps.flat_map(|step| &step.actions);
@@ -478,13 +478,13 @@ impl State {
     }
 
     /// Returns whether any of the lesson's scripts sends a client request that matches the predicate.
-    pub fn has_request_matching(&self, is_of_kind: fn(&Request) -> bool) -> bool {
+    pub(crate) fn has_request_matching(&self, is_of_kind: fn(&Request) -> bool) -> bool {
         let mut steps = self.guide().into_iter().flat_map(|g| &g.played().steps);
         steps.any(|step| client_requests(&step.actions).any(is_of_kind))
     }
 
     /// Returns whether any lesson step so far mentions or needs `part` (a panel or diagram element).
-    pub fn has_introduced_ui_part(&self, part: UiPart) -> bool {
+    pub(crate) fn has_introduced_ui_part(&self, part: UiPart) -> bool {
         self.open_lesson.as_ref().is_some_and(|open| {
             let steps = &open.parts_by_step[..=open.guide.step_index()];
             steps.iter().any(|parts| parts.contains(&part))
@@ -492,7 +492,7 @@ impl State {
     }
 
     /// Returns whether the current lesson step itself mentions or needs `part` (a panel or diagram element).
-    pub fn step_mentions_ui_part(&self, part: UiPart) -> bool {
+    pub(crate) fn step_mentions_ui_part(&self, part: UiPart) -> bool {
         self.open_lesson.as_ref().is_some_and(|open| {
             // A decision step always shows the Raft logs, where its outcome is visible.
             let decides = part == UiPart::Log && open.guide.decision().is_some();
@@ -501,7 +501,7 @@ impl State {
     }
 
     /// Returns whether the student is solving a puzzle.
-    pub fn is_solving_puzzle(&self) -> bool {
+    pub(crate) fn is_solving_puzzle(&self) -> bool {
         self.puzzle.is_some() && self.phase() == Some(StepPhase::Solving)
     }
 

@@ -18,7 +18,7 @@ const LAST_CHOICE_SELECTOR: &str = ".choice:last-child";
 const QUESTION_MARGIN_PX: f64 = 8.0;
 
 #[derive(Properties, PartialEq)]
-pub struct NextButtonProps {
+pub(crate) struct NextButtonProps {
     /// The button's label, used unless a quiz question's choices are out of view.
     pub label: String,
     /// Whether the button is styled as the primary action.
@@ -40,7 +40,7 @@ impl NextButtonProps {
     }
 }
 
-pub enum ButtonMessage {
+pub(crate) enum ButtonMessage {
     Pressed,
     /// Reports whether the quiz question's last choice is in view.
     ChoicesVisible(bool),
@@ -49,7 +49,7 @@ pub enum ButtonMessage {
 }
 
 #[derive(Default)]
-pub struct NextButton {
+pub(crate) struct NextButton {
     /// The lesson name and step number for which the diagram above the lesson text was last resized.
     last_step_id: String,
     has_hidden_choices: bool,
@@ -166,7 +166,7 @@ fn shrink_diagram_for_quiz(is_asking: bool) {
 /// Scrolls the lesson text after a focus change; `focused` is the CSS selector of the newly focused element. If a quiz
 /// question has been answered, shows the question and its feedback, preferring the feedback if both don't fit.
 /// Until there is feedback, keeps the chosen answer in view. Otherwise scrolls to the start of the text.
-pub fn scroll_lesson_text(focused: &str) {
+pub(crate) fn scroll_lesson_text(focused: &str) {
     if !["#lesson-question", "#lesson-words", "#lesson-next"].contains(&focused) {
         return;
     }

@@ -9,7 +9,7 @@ use yew::prelude::*;
 
 impl State {
     /// Returns the first lesson of each other part if the student has just finished the first part, and otherwise none.
-    pub fn next_parts(&self) -> Vec<&ListedLesson> {
+    pub(crate) fn next_parts(&self) -> Vec<&ListedLesson> {
         let mut parts = self.course.chunk_by(|a, b| a.part_titles == b.part_titles);
         let last = parts.next().and_then(<[_]>::last).map(|it| &it.slug[..]);
         let is_finished = self.phase() == Some(StepPhase::Finished) && last == self.name();

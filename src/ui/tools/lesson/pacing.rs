@@ -33,7 +33,7 @@ const ACTION_PAUSE_WALL_US: u64 = 1_500_000;
 const OUTCOME_PAUSE_WALL_US: u64 = 700_000;
 
 #[derive(Default)]
-pub struct Pacer {
+pub(crate) struct Pacer {
     /// The wall-clock time since the student last made progress.
     hint_timer_us: u64,
     /// Whether the lesson offers the *Show me* button, which plays the task's solution.
@@ -55,13 +55,18 @@ pub struct Pacer {
 
 impl Pacer {
     /// Restarts the countdown to the next hint, and hides the *Show me* button, which plays the task's solution.
-    pub fn reset_hint_timer(&mut self) {
+    pub(crate) fn reset_hint_timer(&mut self) {
         self.hint_timer_us = 0;
         self.offers_solution = false;
     }
 
     /// Advances the hint timer by `wall_us`. Returns whether a new hint or the offer to show the solution appeared.
-    pub fn tick_hint_timer(&mut self, wall_us: u64, guide: &mut Guide, session: &Session) -> bool {
+    pub(crate) fn tick_hint_timer(
+        &mut self,
+        wall_us: u64,
+        guide: &mut Guide,
+        session: &Session,
+    ) -> bool {
         if !gives_automatic_hints(guide, session) {
             return false;
         }
@@ -79,7 +84,7 @@ impl Pacer {
     /// Returns whether the student has just taken a kind of action that the task's solution doesn't use, ignoring
     /// client requests and changes to manifests. Also `true` if the student paused playback when the task is to pause a
     /// member, a common mix-up.
-    pub fn is_off_track(&mut self, guide: &Guide, player: &Player) -> bool {
+    pub(crate) fn is_off_track(&mut self, guide: &Guide, player: &Player) -> bool {
         if !gives_automatic_hints(guide, &player.session) {
             return false;
         }
@@ -109,12 +114,12 @@ impl Pacer {
     }
 
     /// Starts demonstrating the task's solution (*Show me*), by highlighting the first UI control that it uses.
-    pub fn start_solution(&mut self) {
+    pub(crate) fn start_solution(&mut self) {
         self.solution_delay_us = Some(CONTROL_HIGHLIGHT_US);
     }
 
     /// Counts down the delay before the task's solution (*Show me*) plays. Returns `true` once, when the time is up.
-    pub fn tick_solution_delay(&mut self, wall_us: u64) -> bool {
+    pub(crate) fn tick_solution_delay(&mut self, wall_us: u64) -> bool {
         if let Some(left) = &mut self.solution_delay_us {
             *left = left.saturating_sub(wall_us);
         }
@@ -123,7 +128,7 @@ impl Pacer {
 
     /// Returns the UI controls to highlight, if any: the control that the task's solution (*Show me*) is about to use,
     /// or else the controls that correspond to the script's latest actions.
-    pub fn highlights(&self, guide: &Guide) -> Option<Highlights> {
+    pub(crate) fn highlights(&self, guide: &Guide) -> Option<Highlights> {
         let first = guide.played_step().actions.first();
         let items = match self.solution_delay_us {
             Some(_) => vec![highlight_for_action(&first?.action)?],
@@ -137,7 +142,7 @@ impl Pacer {
     }
 
     /// Resets the pacer when a lesson step enters a new phase (reading, playing, …), and sets the initial pause.
-    pub fn enter_phase(&mut self, guide: &Guide, player: &mut Player) {
+    pub(crate) fn enter_phase(&mut self, guide: &Guide, player: &mut Player) {
         self.action_highlights.clear();
         self.last_action_count = player.session.recording().actions.len();
         self.was_paused = !player.playback.is_playing;
@@ -153,7 +158,7 @@ impl Pacer {
 
     /// Pauses playback briefly if the lesson's script has just acted on the cluster or finished a `wait until`, so that
     /// the student sees each event. Returns whether a re-render is needed.
-    pub fn pause_after_events(&mut self, guide: &Guide, player: &mut Player) -> bool {
+    pub(crate) fn pause_after_events(&mut self, guide: &Guide, player: &mut Player) -> bool {
         let plays = matches!(guide.phase(), StepPhase::Playing | StepPhase::Demonstrating);
         if !plays || player.playback.is_on_hold() || guide.is_exploring(&player.session) {
             return false;
@@ -184,7 +189,7 @@ impl Pacer {
     }
 
     /// Sets the playback speed for the current point in the lesson, keeping any offset that the user has applied.
-    pub fn update_speed(&mut self, guide: &Guide, player: &mut Player) {
+    pub(crate) fn update_speed(&mut self, guide: &Guide, player: &mut Player) {
         if player.playback.is_speed_pinned {
             (self.last_speed, self.speed_offset) = (None, 0);
             return;

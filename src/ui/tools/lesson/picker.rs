@@ -9,7 +9,7 @@ use quorum_words::tr;
 use yew::prelude::*;
 
 /// Renders the lesson dropdown with the open lesson selected, or nothing if the lesson is not part of a course.
-pub fn view_picker(state: &State) -> Html {
+pub(crate) fn view_picker(state: &State) -> Html {
     if state.course.is_empty() {
         return Html::default();
     }

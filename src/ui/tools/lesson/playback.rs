@@ -16,7 +16,7 @@ use std::rc::Rc;
 
 impl State {
     /// Advances the lesson by `wall_us` of wall-clock time. Returns whether its state changed without user input.
-    pub fn tick(&mut self, wall_us: u64, player: &mut Player) -> bool {
+    pub(crate) fn tick(&mut self, wall_us: u64, player: &mut Player) -> bool {
         if self.pacer.tick_solution_delay(wall_us) {
             self.play_solution(player);
         }
@@ -62,7 +62,7 @@ impl State {
     }
 
     /// Checks the task's goals after a step, and reveals the first hint if the student's action doesn't lead to them.
-    pub fn after_user_input(&mut self, player: &mut Player) {
+    pub(crate) fn after_user_input(&mut self, player: &mut Player) {
         if self.is_rewinding() {
             return;
         }
@@ -127,14 +127,14 @@ impl State {
     }
 
     /// Returns the element to focus if a link has opened another step than the student's own.
-    pub fn focus_target_of_link(&self) -> Option<&'static str> {
+    pub(crate) fn focus_target_of_link(&self) -> Option<&'static str> {
         let open = self.open_lesson.as_ref()?;
         (open.guide.screen_index() != open.work.progress.resume_step()).then(|| self.focus_target())
     }
 
     /// Pauses or resumes playback for the lesson step's current phase (reading, answering, watching, …), and updates
     /// the screen reader announcement. Must be called after every change of step or phase.
-    pub fn enter_phase(&mut self, player: &mut Player) {
+    pub(crate) fn enter_phase(&mut self, player: &mut Player) {
         let Some(open) = &mut self.open_lesson else {
             return;
         };

@@ -15,7 +15,7 @@ use quorum_words::tr;
 use yew::prelude::*;
 
 /// A lesson step prepared for printing, in the state in which a student first sees it.
-pub struct PrintedStep {
+pub(crate) struct PrintedStep {
     /// The step's heading, text, and quiz question or task.
     pub content: Html,
     /// The question that students answer in their own words, with ruled lines for the answer.
@@ -31,7 +31,7 @@ pub struct PrintedStep {
 }
 
 /// Returns the open lesson's steps for printing. Replays a copy of the lesson, so the student's position is unchanged.
-pub fn printed_steps(state: &State) -> Option<Vec<PrintedStep>> {
+pub(crate) fn printed_steps(state: &State) -> Option<Vec<PrintedStep>> {
     let open = state.open_lesson.as_ref()?;
     let mut lesson = open.guide.lesson().clone();
     let (mut session, played) = play_with_edition_fallback(&mut lesson, &open.markdown).ok()?;

@@ -12,7 +12,7 @@ use quorum_words::tr;
 use yew::prelude::*;
 
 #[derive(Clone, PartialEq, Debug)]
-pub struct PuzzleStatus {
+pub(crate) struct PuzzleStatus {
     /// The number of moves that the student has made, and the number in the lesson's solution.
     moves_and_par: (usize, usize),
     /// Whether another hint is available.
@@ -25,7 +25,7 @@ pub struct PuzzleStatus {
 
 impl PuzzleStatus {
     /// Returns the status of the current puzzle, or `None` if the lesson step is not a puzzle.
-    pub fn from_guide(guide: &Guide, session: &Session) -> Option<PuzzleStatus> {
+    pub(crate) fn from_guide(guide: &Guide, session: &Session) -> Option<PuzzleStatus> {
         guide.is_puzzle().then(|| PuzzleStatus {
             moves_and_par: (guide.move_count(session), guide.reference_move_count()),
             has_hint: guide.has_hint(session),
@@ -69,7 +69,7 @@ impl State {
     }
 }
 
-pub fn view_puzzle_controls(page: &LessonPage, puzzle: &PuzzleStatus) -> Html {
+pub(crate) fn view_puzzle_controls(page: &LessonPage, puzzle: &PuzzleStatus) -> Html {
     let is_solving = page.phase == StepPhase::Solving;
     let (move_count, par) = puzzle.moves_and_par;
     let count = match page.phase {
@@ -97,7 +97,7 @@ pub fn view_puzzle_controls(page: &LessonPage, puzzle: &PuzzleStatus) -> Html {
 }
 
 /// Renders the latest puzzle hint and the feedback on the student's current attempt.
-pub fn view_puzzle_feedback(
+pub(crate) fn view_puzzle_feedback(
     page: &LessonPage,
     puzzle: &PuzzleStatus,
     open: &OpenLesson,

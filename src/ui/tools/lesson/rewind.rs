@@ -63,13 +63,13 @@ impl State {
     }
 
     /// Returns whether the playhead belongs to the animation. Nothing may act on the session until it has finished.
-    pub fn is_rewinding(&self) -> bool {
+    pub(crate) fn is_rewinding(&self) -> bool {
         self.abandoned_run
             .as_ref()
             .is_some_and(|it| it.animation.is_some())
     }
 
-    pub fn has_abandoned_run(&self) -> bool {
+    pub(crate) fn has_abandoned_run(&self) -> bool {
         self.abandoned_run.is_some()
     }
 
@@ -92,7 +92,7 @@ impl State {
     }
 
     /// Skips to the end of the animation, if one is running.
-    pub fn finish_rewind(&mut self, player: &mut Player) {
+    pub(crate) fn finish_rewind(&mut self, player: &mut Player) {
         if let Some(left) = &mut self.abandoned_run
             && let Some(animation) = left.animation.take()
         {
@@ -132,7 +132,7 @@ impl AbandonedRun {
 }
 
 /// Renders the notice that replaces the status line after the lesson has left the student's run.
-pub fn view_rewind_notice(state: &State) -> Option<Html> {
+pub(crate) fn view_rewind_notice(state: &State) -> Option<Html> {
     let left = state.abandoned_run.as_ref()?;
     let (title, detail) = left.notice();
     Some(html! {
@@ -144,7 +144,7 @@ pub fn view_rewind_notice(state: &State) -> Option<Html> {
 }
 
 /// Renders the label that lies on the picture while the playhead moves.
-pub fn view_rewind_label(state: &State) -> Html {
+pub(crate) fn view_rewind_label(state: &State) -> Html {
     let Some(animation) = state
         .abandoned_run
         .as_ref()

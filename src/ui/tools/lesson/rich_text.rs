@@ -13,7 +13,7 @@ use yew::prelude::*;
 
 /// Renders a lesson's paragraphs, lists, tables and code. Links are relative to the lesson whose name or path is
 /// `from`.
-pub fn view_text(rich: &Passage, from: &str) -> Html {
+pub(crate) fn view_text(rich: &Passage, from: &str) -> Html {
     let blocks = rich.text.blocks.iter().map(|block| match block {
         Block::Paragraph(line) => html! { <p>{view_spans(line, rich, from)}</p> },
         Block::List(start, items) => {
@@ -34,7 +34,7 @@ pub fn view_text(rich: &Passage, from: &str) -> Html {
 
 /// Renders lesson text that highlights nothing in the UI. Links are relative to the lesson whose name or path is
 /// `from`.
-pub fn view_unhighlighted(text: Text, from: &str) -> Html {
+pub(crate) fn view_unhighlighted(text: Text, from: &str) -> Html {
     let rich = Passage {
         text,
         ..Passage::default()
@@ -54,7 +54,7 @@ fn view_table(rows: &[Vec<Vec<StyledSpan>>], rich: &Passage, from: &str) -> Html
 }
 
 /// Renders one line of styled lesson text. Links are relative to the lesson whose name or path is `from`.
-pub fn view_spans(line: &[StyledSpan], rich: &Passage, from: &str) -> Html {
+pub(crate) fn view_spans(line: &[StyledSpan], rich: &Passage, from: &str) -> Html {
     const PUNCTUATION: [char; 7] = ['.', ',', ':', ';', '?', '!', ')'];
     let (mut taken, mut terms) = (0, Vec::new());
     let parts = line.iter().enumerate().map(|(index, span)| {
@@ -132,7 +132,7 @@ fn view_link(text: Html, link: &Link, rich: &Passage, from: &str) -> Html {
 }
 
 /// Renders a span without its link.
-pub fn view_unlinked_span(span: &StyledSpan) -> Html {
+pub(crate) fn view_unlinked_span(span: &StyledSpan) -> Html {
     view_styled(span, &span.text)
 }
 
@@ -154,7 +154,7 @@ fn view_emphasis(span: &StyledSpan, text: Html) -> Html {
 }
 
 /// Splits text at backticks into alternating plain and code spans. No other Markdown is recognized.
-pub fn parse_code_spans(text: &str) -> Vec<StyledSpan> {
+pub(crate) fn parse_code_spans(text: &str) -> Vec<StyledSpan> {
     let spans = text.split('`').enumerate().map(|(index, part)| StyledSpan {
         text: part.to_owned(),
         code: index % 2 == 1,
@@ -164,13 +164,13 @@ pub fn parse_code_spans(text: &str) -> Vec<StyledSpan> {
 }
 
 /// Renders plain text in which backticks mark code.
-pub fn view_with_code(text: &str) -> Html {
+pub(crate) fn view_with_code(text: &str) -> Html {
     let spans = parse_code_spans(text);
     spans.iter().map(view_unlinked_span).collect()
 }
 
 /// Returns lesson text without its formatting. Spaces separate its paragraphs, list items, table cells and code blocks.
-pub fn plain_text(text: &Text) -> String {
+pub(crate) fn plain_text(text: &Text) -> String {
     let mut parts: Vec<String> = Vec::new();
     for block in &text.blocks {
         let mut push =
@@ -186,7 +186,7 @@ pub fn plain_text(text: &Text) -> String {
 }
 
 /// Returns the text that screen readers announce when the lesson enters a new step or phase.
-pub fn announcement(page: &LessonPage) -> String {
+pub(crate) fn announcement(page: &LessonPage) -> String {
     let feedback = page.feedback.as_ref().map(|(rich, is_correct)| {
         let text = plain_text(&rich.text);
         if *is_correct {

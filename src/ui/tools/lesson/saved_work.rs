@@ -144,7 +144,7 @@ impl OpenLesson {
 
 impl State {
     /// Returns the place to save with the lesson's run.
-    pub fn run_origin(&self) -> Option<LessonOrigin> {
+    pub(crate) fn run_origin(&self) -> Option<LessonOrigin> {
         let open = self.open_lesson.as_ref()?;
         Some(LessonOrigin {
             lesson: open.name.clone(),
@@ -154,7 +154,7 @@ impl State {
     }
 
     /// Makes a reload of `location` open the current screen. It gets a `step` unless the saved progress leads there.
-    pub fn describe_step(&self, location: &mut Location) {
+    pub(crate) fn describe_step(&self, location: &mut Location) {
         let Some(open) = self.open_lesson.as_ref().filter(|_| self.error.is_none()) else {
             return;
         };
@@ -168,7 +168,7 @@ impl State {
     }
 
     /// Shows what other tabs have saved.
-    pub fn sync_saved_work(&mut self, player: &mut Player) {
+    pub(crate) fn sync_saved_work(&mut self, player: &mut Player) {
         let store = player.saved_work.clone();
         if self.draft.text().is_some() || self.is_editing {
             self.draft.sync(&store.editor(LESSON_EDITOR));

@@ -6,7 +6,7 @@ use quorum_sharing::embed::ShareableLesson;
 use quorum_words::tr;
 
 impl State {
-    pub fn shareable_lesson(&self) -> Option<ShareableLesson> {
+    pub(crate) fn shareable_lesson(&self) -> Option<ShareableLesson> {
         let open = self.open_lesson.as_ref();
         let is_draft = self.is_editing || self.shows_draft();
         if is_draft && self.error.is_some() {

@@ -18,7 +18,7 @@ use yew::prelude::*;
 
 /// A message from the homework submission form.
 #[derive(Clone, PartialEq, Debug)]
-pub enum FormMessage {
+pub(crate) enum FormMessage {
     SetOpen(bool),
     SetName(String),
     /// Sets the student's explanation for a step, or for the whole lesson if the step is `None`.
@@ -33,7 +33,7 @@ pub enum FormMessage {
 
 /// The state of the dialog that builds a homework submission link.
 #[derive(Default)]
-pub struct SubmissionForm {
+pub(crate) struct SubmissionForm {
     is_open: bool,
     /// The submission link relative to the app's base URL, or an error message. `None` until the link is requested.
     pub link: Option<Result<String, String>>,
@@ -149,7 +149,7 @@ impl State {
 }
 
 /// Renders the lesson step's free-text question and its answer field, once the step's playback or task has ended.
-pub fn view_step_explanation(open: &OpenLesson) -> Html {
+pub(crate) fn view_step_explanation(open: &OpenLesson) -> Html {
     use StepPhase::{Done, Reading, Stopped};
     let guide = &open.guide;
     let has_seen_step = matches!(guide.phase(), Reading | Stopped | Done { .. });
@@ -191,7 +191,7 @@ fn view_explanation_field(
 /// there is something to submit, or at the end of an assigned lesson or one that asks for an explanation.
 ///
 /// A lesson that is opened within the course is rarely homework, so it has only a small link, at its end.
-pub fn view_submission(open: &OpenLesson, state: &State) -> Html {
+pub(crate) fn view_submission(open: &OpenLesson, state: &State) -> Html {
     let show = |is_open: bool| Message::Submission(FormMessage::SetOpen(is_open));
     let is_over = open.guide.phase() == StepPhase::Finished;
     let is_assigned = state.index_in_course().is_none();

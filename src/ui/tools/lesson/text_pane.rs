@@ -20,7 +20,7 @@ use quorum_words::tr;
 use yew::prelude::*;
 
 /// Renders the lesson text, the editor, a loading notice or a load error. `tools` holds the controls that a task needs.
-pub fn view_text_pane(state: &State, tools: Html) -> Html {
+pub(crate) fn view_text_pane(state: &State, tools: Html) -> Html {
     if state.is_editing {
         return view_editor(state);
     }
@@ -112,7 +112,7 @@ pub(super) fn view_new_cluster_note(guide: &Guide) -> Html {
 }
 
 /// Renders the current task's instruction without its commands and highlights, for a dialog that covers the lesson.
-pub fn view_task_instruction(state: &State) -> Html {
+pub(crate) fn view_task_instruction(state: &State) -> Html {
     let Some(open) = state
         .open_lesson
         .as_ref()

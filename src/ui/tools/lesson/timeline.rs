@@ -8,7 +8,7 @@ use quorum_view::timeline::leaderless_text;
 use quorum_words::tr;
 use yew::prelude::*;
 
-pub fn view_timeline(state: &State) -> Html {
+pub(crate) fn view_timeline(state: &State) -> Html {
     let Some(open) = &state.open_lesson else {
         return Html::default();
     };
@@ -50,12 +50,12 @@ pub fn view_timeline(state: &State) -> Html {
 }
 
 /// Renders the prompt that replaces the status line while a quiz question is unanswered.
-pub fn view_question_prompt() -> Html {
+pub(crate) fn view_question_prompt() -> Html {
     html! { <div class="say asks"><p>{tr!("lesson.choose")}</p></div> }
 }
 
 /// Renders *Paused here* beside the status line while the lesson has paused the simulation.
-pub fn view_stopped_notice(state: &State) -> Html {
+pub(crate) fn view_stopped_notice(state: &State) -> Html {
     if state.phase() != Some(StepPhase::Stopped) {
         return Html::default();
     }

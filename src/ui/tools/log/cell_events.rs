@@ -55,25 +55,25 @@ fn focus(element: &Element) {
     let _ = element.unchecked_ref::<HtmlElement>().focus();
 }
 
-pub fn on_click(expand: Callback<u64>) -> Callback<MouseEvent> {
+pub(crate) fn on_click(expand: Callback<u64>) -> Callback<MouseEvent> {
     Callback::from(move |event: MouseEvent| _ = activate(&event, &expand))
 }
 
-pub fn handle_hover(event: MouseEvent) {
+pub(crate) fn handle_hover(event: MouseEvent) {
     dispatcher().emit(Message::Hover(entry_at_event_target(event.target())));
 }
 
-pub fn handle_focus(event: FocusEvent) {
+pub(crate) fn handle_focus(event: FocusEvent) {
     dispatcher().emit(Message::Hover(entry_at_event_target(event.target())));
 }
 
-pub fn handle_mouse_leave(_: MouseEvent) {
+pub(crate) fn handle_mouse_leave(_: MouseEvent) {
     dispatcher().emit(Message::Hover(None));
 }
 
 /// Handles a key press in the log matrix: arrows move the focus, Enter and Space open *Why?*, Escape closes the
 /// tooltip.
-pub fn handle_key_down(event: &KeyboardEvent, selected: NodeId, expand: &Callback<u64>) {
+pub(crate) fn handle_key_down(event: &KeyboardEvent, selected: NodeId, expand: &Callback<u64>) {
     match &event.key()[..] {
         "Enter" | " " if activate(event, expand).is_some() => {}
         // No `prevent_default`: the app also handles Escape, to close other things.

@@ -73,7 +73,7 @@ struct LogMatrix {
 
 /// The surroundings of the log matrix.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-pub enum MatrixPlacement {
+pub(crate) enum MatrixPlacement {
     /// The playground's column. In an embed, its heading has the switch between the views.
     Playground { switch: Option<ViewSwitch> },
     /// A panel of the workbench or an embed, which underlines the indexes of durable entries.
@@ -83,7 +83,7 @@ pub enum MatrixPlacement {
 }
 
 /// Renders the log matrix: the Raft logs of all members, one row each.
-pub fn view(player: &Player, placement: MatrixPlacement) -> Html {
+pub(crate) fn view(player: &Player, placement: MatrixPlacement) -> Html {
     let has_load = player
         .frame()
         .clients

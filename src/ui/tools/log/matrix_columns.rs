@@ -12,7 +12,7 @@ const MAX_TERM_COLUMN_PX: u32 = 40;
 const OVERSCAN_COLUMNS: u64 = 4;
 
 /// The logs to fit, and the room for them.
-pub struct MatrixContent {
+pub(crate) struct MatrixContent {
     pub first: u64,
     pub last: u64,
     /// The first index at which the logs differ, or `last + 1`.
@@ -26,7 +26,7 @@ pub struct MatrixContent {
 }
 
 #[derive(Clone, PartialEq, Debug)]
-pub struct MatrixColumns {
+pub(crate) struct MatrixColumns {
     /// The columns that are in the DOM.
     pub rendered: Vec<Column>,
     pub column_width: u32,
@@ -41,7 +41,7 @@ impl MatrixContent {
     }
 
     /// Returns columns that need no scrolling.
-    pub fn fitted(&self) -> MatrixColumns {
+    pub(crate) fn fitted(&self) -> MatrixColumns {
         let (count, (narrowest, widest)) = (self.count(), self.value_widths);
         let shared = self.first_difference.saturating_sub(1);
         let needed = (self.last + 1)
@@ -95,7 +95,7 @@ impl MatrixContent {
     }
 
     /// Returns the columns near the scroll offset `left`, with values and with nothing collapsed.
-    pub fn scrolled_to(&self, left: u32) -> MatrixColumns {
+    pub(crate) fn scrolled_to(&self, left: u32) -> MatrixColumns {
         let column_width = self.value_widths.1;
         // Round, so that the matrix doesn't re-render on every pixel of scrolling.
         let skipped = (u64::from(left / column_width) / OVERSCAN_COLUMNS).saturating_sub(1)

@@ -4,7 +4,7 @@
 //! `matrix` is the small table beside the stage. `enlarged` is the *Logs* view, which takes the stage's place.
 
 mod cell_events;
-pub mod enlarged;
+pub(crate) mod enlarged;
 mod matrix;
 mod matrix_columns;
 mod row;
@@ -12,14 +12,14 @@ mod tooltip;
 
 use crate::ui::player::{Chunk, Player, Tool};
 use crate::ui::scheduler::{Shared, memo};
-pub use matrix::{MatrixPlacement, view};
+pub(crate) use matrix::{MatrixPlacement, view};
 use quorum_raft::{Index, Term};
 use quorum_view::inspector::why::entry_history;
 use tooltip::EntryTooltipProps;
 use yew::prelude::*;
 
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-pub enum Message {
+pub(crate) enum Message {
     /// Shows the tooltip of a log entry. `None` closes the tooltip.
     Hover(Option<HoveredEntry>),
     /// Reports the width and height of the *Logs* view.
@@ -32,7 +32,7 @@ pub enum Message {
 
 /// The log entry whose cell is hovered or focused.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-pub struct HoveredEntry {
+pub(crate) struct HoveredEntry {
     pub index: Index,
     /// The entry's term, or 0 if the entry survives only in snapshots.
     pub term: Term,
@@ -41,7 +41,7 @@ pub struct HoveredEntry {
 }
 
 #[derive(Default)]
-pub struct State {
+pub(crate) struct State {
     hovered: Option<HoveredEntry>,
     tooltip_props: Option<Shared<EntryTooltipProps>>,
     enlarged: enlarged::ViewState,
@@ -77,7 +77,7 @@ impl Tool for State {
 }
 
 /// Renders the hovered log entry's tooltip. It overlaps other tools, so it is rendered outside the log matrix.
-pub fn view_tooltip(state: &State) -> Html {
+pub(crate) fn view_tooltip(state: &State) -> Html {
     state.tooltip_props.clone().map_or_else(Html::default, memo)
 }
 

@@ -18,7 +18,7 @@ use yew::prelude::*;
 const MAX_SHORT_VALUE_BYTES: usize = 4;
 
 #[derive(PartialEq)]
-pub struct LogRowProps {
+pub(crate) struct LogRowProps {
     pub row: Shared<LogRow>,
     pub name: String,
     pub term: Term,

@@ -12,7 +12,7 @@ use yew::prelude::*;
 const WIDTH_PX: i32 = 330;
 
 #[derive(Clone, PartialEq, Debug)]
-pub struct EntryTooltipProps {
+pub(crate) struct EntryTooltipProps {
     pub history: EntryHistory,
     /// The bottom left corner of the hovered cell, in viewport pixels.
     pub anchor_position: (i32, i32),

@@ -18,7 +18,7 @@ pub(super) struct Captions {
 }
 
 impl Captions {
-    pub fn new(
+    pub(crate) fn new(
         run: &Demonstration,
         goal: Option<DemonstrationGoal>,
         notation: Notation,
@@ -37,7 +37,7 @@ impl Captions {
     }
 
     /// Returns `None` once the user has left the prepared run.
-    pub fn at_playhead(&self, player: &Player) -> Option<String> {
+    pub(crate) fn at_playhead(&self, player: &Player) -> Option<String> {
         let now = player.session.position();
         let is_on_branch = (player.run_generation(), player.session.current_branch())
             == (self.run_generation, self.branch);
@@ -45,7 +45,7 @@ impl Captions {
     }
 
     /// Returns the captions of the part that plays when the run opens.
-    pub fn script(&self) -> CaptionedScript {
+    pub(crate) fn script(&self) -> CaptionedScript {
         let start = if self.goal.is_some() {
             self.given_at
         } else {

@@ -6,7 +6,7 @@ use quorum_raft_logs::{DemonstrationGoal, EntryFate, EntryId, Feasibility, LogIn
 use quorum_words::tr;
 use yew::prelude::*;
 
-pub fn view(state: &State) -> Html {
+pub(crate) fn view(state: &State) -> Html {
     let Some(answers) = state
         .answers
         .as_ref()

@@ -7,7 +7,7 @@ use quorum_raft_logs::{EntryFate, EntryId, GivenLogs, LogInput, Notation, text};
 use quorum_words::tr;
 use yew::prelude::*;
 
-pub fn view(state: &State) -> Html {
+pub(crate) fn view(state: &State) -> Html {
     let Some(answers) = &state.answers else {
         return html! { <div class="given-figure"><p class="given-waiting">{tr!("given.waiting")}</p></div> };
     };

@@ -6,10 +6,10 @@ mod figure;
 mod panel;
 mod sheet;
 
-pub use detail::view as view_detail;
-pub use figure::view as view_figure;
-pub use panel::{view as view_panel, view_hide_checkbox};
-pub use sheet::view as view_sheet;
+pub(crate) use detail::view as view_detail;
+pub(crate) use figure::view as view_figure;
+pub(crate) use panel::{view as view_panel, view_hide_checkbox};
+pub(crate) use sheet::view as view_sheet;
 
 use crate::ui::player::{Chunk, Effect, Player, RefreshFrequency, Tool, ViewId};
 use crate::ui::router::{Location, Parameter, RouteId};
@@ -38,7 +38,7 @@ const FIGURES: [(&str, &str); 6] = [
 const DEFAULT_TEXT: &str = "1 2 4\n1 2\n1 2\n1\n1 3";
 
 #[derive(Clone, PartialEq, Eq, Debug)]
-pub enum Message {
+pub(crate) enum Message {
     /// Opens the editor from the *Logs* view.
     Open,
     /// Opens the editor with the value of the URL parameter `logs`.
@@ -56,7 +56,7 @@ pub enum Message {
 
 /// A part of the answer that the user can select, and thereby reveal.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-pub enum Question {
+pub(crate) enum Question {
     Verdict,
     Entry(EntryId),
     Election(usize),
@@ -64,7 +64,7 @@ pub enum Question {
 }
 
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-pub enum RunKind {
+pub(crate) enum RunKind {
     /// Plays from empty logs to the given ones.
     History,
     /// Waits at the given logs.
@@ -122,7 +122,7 @@ impl Answers {
 }
 
 #[derive(Default)]
-pub struct State {
+pub(crate) struct State {
     text: String,
     /// The text that the user last typed or opened by URL.
     user_text: Option<String>,

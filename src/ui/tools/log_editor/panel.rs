@@ -7,7 +7,7 @@ use quorum_raft_logs::{Feasibility, LogHistory, LogInput, Notation};
 use quorum_words::tr;
 use yew::prelude::*;
 
-pub fn view(state: &State, offers_hiding: bool) -> Html {
+pub(crate) fn view(state: &State, offers_hiding: bool) -> Html {
     let answers = state.answers.as_ref();
     let history = answers.and_then(|it| match &it.verdict.feasibility {
         Feasibility::Possible(history) if state.shows(Question::Verdict) => {
@@ -121,6 +121,6 @@ fn view_with_unbroken_ranges(text: &str) -> Html {
         .collect()
 }
 
-pub fn view_hide_checkbox(state: &State, label: &'static str) -> Html {
+pub(crate) fn view_hide_checkbox(state: &State, label: &'static str) -> Html {
     html! { <label><input type="checkbox" checked={state.hides_answers} onclick={on_click(Message::ToggleHideAnswers)} />{label}</label> }
 }

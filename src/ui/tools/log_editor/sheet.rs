@@ -25,7 +25,7 @@ const VOTE_WIDTH: f64 = 44.0;
 const ANSWER_LINES: usize = 5;
 
 /// Returns nothing while the text is invalid.
-pub fn view(state: &State) -> Option<Html> {
+pub(crate) fn view(state: &State) -> Option<Html> {
     let answers = state.answers.as_ref()?;
     let sheet = Sheet {
         answers,

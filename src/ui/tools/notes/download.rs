@@ -12,11 +12,11 @@ use web_sys::File;
 use yew::prelude::*;
 
 /// Renders the component that draws a script, and reports its progress from 0 to 1 and then its image.
-pub type BlockDrawerView =
+pub(crate) type BlockDrawerView =
     fn(&str, ImageFormat, Callback<f64>, Callback<Result<DrawnImage, String>>) -> Html;
 
 #[derive(Properties)]
-pub struct DownloadProps {
+pub(crate) struct DownloadProps {
     pub file: Rc<NotesFile>,
     pub source: Option<File>,
     /// The reviews of all blocks, once they have been played.
@@ -30,7 +30,7 @@ impl PartialEq for DownloadProps {
     }
 }
 
-pub enum DownloadMessage {
+pub(crate) enum DownloadMessage {
     SetFormat(ImageFormat),
     StartOrCancel,
     Progress(f64),
@@ -52,7 +52,7 @@ struct Export {
     progress: f64,
 }
 
-pub struct Download {
+pub(crate) struct Download {
     format: ImageFormat,
     export: Option<Export>,
     /// The result of the last export.

@@ -11,7 +11,7 @@ use quorum_words::tr;
 use yew::prelude::*;
 
 /// Renders the editor. A block of a file is read-only, and has the file's line numbers, after `line_offset`.
-pub fn view(script: String, review: &BlockReview, line_offset: usize) -> Html {
+pub(crate) fn view(script: String, review: &BlockReview, line_offset: usize) -> Html {
     // A text that is too long to play has its remaining lines in the last element.
     let lines = script
         .splitn(Block::MAX_LINES + 1, '\n')

@@ -10,7 +10,7 @@ mod outcomes;
 mod page;
 mod preview;
 
-pub use page::view;
+pub(crate) use page::view;
 
 use crate::ui::browser::{load_local, read_bytes};
 use crate::ui::components::focus_after_draft_message;
@@ -34,14 +34,14 @@ const LINKED_SCRIPT_INDEX: usize = EXAMPLES.len();
 
 /// The form in which a script is copied.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-pub enum Format {
+pub(crate) enum Format {
     Block,
     Link,
     Iframe,
 }
 
 #[derive(Clone, PartialEq, Debug)]
-pub enum Message {
+pub(crate) enum Message {
     /// Loads the stored scripts, and shows the script of the URL if it has one.
     Open(Option<String>),
     /// Shows the example with this index, or the script of the URL after the last.
@@ -68,7 +68,7 @@ pub enum Message {
 }
 
 #[derive(Default)]
-pub struct State {
+pub(crate) struct State {
     example: usize,
     /// The user's version of each example. The list is empty until the editor has opened.
     drafts: Vec<Draft>,
@@ -171,12 +171,12 @@ impl Tool for State {
 
 impl State {
     /// Returns the script that the URL must have, except while the user is typing: browsers limit the rate of changes.
-    pub fn linked_script(&self) -> Option<&str> {
+    pub(crate) fn linked_script(&self) -> Option<&str> {
         self.linked.as_deref().filter(|_| !self.needs_update)
     }
 
     /// Shows the drafts that other tabs have saved, and keeps this tab's.
-    pub fn sync_drafts(&mut self, player: &Player) {
+    pub(crate) fn sync_drafts(&mut self, player: &Player) {
         for (example, draft) in self.drafts.iter_mut().enumerate() {
             draft.sync(&draft_store(example, player));
         }

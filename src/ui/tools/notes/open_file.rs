@@ -10,7 +10,7 @@ use std::rc::Rc;
 use web_sys::File;
 use yew::prelude::*;
 
-pub struct OpenFile {
+pub(crate) struct OpenFile {
     pub file: Rc<NotesFile>,
     /// The file on disk, which the author may go on editing.
     pub source: Option<File>,
@@ -23,7 +23,11 @@ pub struct OpenFile {
 }
 
 impl OpenFile {
-    pub fn new(file: Rc<NotesFile>, source: Option<File>, selected_block: usize) -> OpenFile {
+    pub(crate) fn new(
+        file: Rc<NotesFile>,
+        source: Option<File>,
+        selected_block: usize,
+    ) -> OpenFile {
         OpenFile {
             selected_block: selected_block.min(file.blocks.len() - 1),
             file,
@@ -33,12 +37,12 @@ impl OpenFile {
         }
     }
 
-    pub fn is_reviewed(&self) -> bool {
+    pub(crate) fn is_reviewed(&self) -> bool {
         self.reviews.len() == self.file.blocks.len()
     }
 
     /// Plays the next slice of the first block that has no review.
-    pub fn continue_review(&mut self) {
+    pub(crate) fn continue_review(&mut self) {
         let Some(block) = self.file.blocks.get(self.reviews.len()) else {
             return;
         };
@@ -57,7 +61,7 @@ impl OpenFile {
     }
 
     /// Renders the file's name and its totals.
-    pub fn view_summary(&self) -> Html {
+    pub(crate) fn view_summary(&self) -> Html {
         let reviews = || self.reviews.iter();
         let totals = tr!(
             "notes.file.totals",
@@ -73,7 +77,7 @@ impl OpenFile {
         }
     }
 
-    pub fn view_list(&self) -> Html {
+    pub(crate) fn view_list(&self) -> Html {
         let items = (0..self.file.blocks.len()).map(|index| self.view_item(index));
         html! { <ol class="notes-blocks" aria-label={tr!("notes.file.blocks")}>{for items}</ol> }
     }

@@ -6,7 +6,7 @@ use quorum_view::scenarios::{BlockReview, ScriptProblem, StepReview};
 use quorum_words::tr;
 use yew::prelude::*;
 
-pub fn view(review: &BlockReview) -> Html {
+pub(crate) fn view(review: &BlockReview) -> Html {
     // After an error, the result still shows an earlier script.
     let steps = review
         .steps

@@ -20,7 +20,7 @@ use yew::prelude::*;
 /// The height of the result until it has reported its own, in pixels.
 const DEFAULT_HEIGHT_PX: u32 = 440;
 
-pub fn view(
+pub(crate) fn view(
     state: &State,
     view_problems: fn(&[ScriptProblem]) -> Html,
     draw: BlockDrawerView,

@@ -8,27 +8,27 @@ use yew::prelude::*;
 
 /// The step that the author last asked to see. Each request differs from the one before, even for the same step.
 #[derive(Clone, Copy, PartialEq, Eq, Default)]
-pub struct StepRequest {
+pub(crate) struct StepRequest {
     step: usize,
     generation: u32,
 }
 
 impl StepRequest {
-    pub fn next(self, step: usize) -> StepRequest {
+    pub(crate) fn next(self, step: usize) -> StepRequest {
         let generation = self.generation.wrapping_add(1);
         StepRequest { step, generation }
     }
 }
 
 #[derive(Properties, PartialEq)]
-pub struct PreviewProps {
+pub(crate) struct PreviewProps {
     pub url: String,
     pub height: u32,
     pub step_request: StepRequest,
 }
 
 #[function_component]
-pub fn Preview(props: &PreviewProps) -> Html {
+pub(crate) fn Preview(props: &PreviewProps) -> Html {
     let node = use_node_ref();
     let guest = use_mut_ref(|| None::<GuestFrame>);
     let first_url = use_memo((), |_| props.url.clone());

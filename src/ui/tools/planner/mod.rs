@@ -17,7 +17,7 @@ use quorum_workbench::topology::Zone;
 use yew::prelude::*;
 
 #[derive(Clone, PartialEq, Eq, Debug)]
-pub enum Message {
+pub(crate) enum Message {
     SetMembers(usize),
     /// Selects the member failure probability, by index into [`FAILURE_RATES_PER_10K`].
     SetFailureRate(usize),
@@ -30,7 +30,7 @@ pub enum Message {
 }
 
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-pub struct State {
+pub(crate) struct State {
     member_count: usize,
     /// The selected member failure probability, as an index into [`FAILURE_RATES_PER_10K`].
     failure_rate_index: usize,

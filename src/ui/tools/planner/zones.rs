@@ -7,7 +7,7 @@ use quorum_workbench::planner::{MAX_ZONES, zone_losses};
 use yew::prelude::*;
 
 /// Renders the picker for the number of zones, and a table with the effect of losing each zone.
-pub fn view(members: usize, chosen: usize) -> Html {
+pub(crate) fn view(members: usize, chosen: usize) -> Html {
     let losses = zone_losses(members, chosen);
     let explanation = match chosen {
         _ if losses.iter().all(|zone| zone.goes_on) => key!("planner.zones-safe"),

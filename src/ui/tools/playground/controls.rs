@@ -16,7 +16,7 @@ use yew::prelude::*;
 const STEPS_PER_PERCENT: f64 = 10.0;
 
 /// Renders the playback bar with the playground's additions, followed by `extra`.
-pub fn view_playback_bar(
+pub(crate) fn view_playback_bar(
     state: &State,
     player: &Player,
     suggested: Option<TourHighlight>,
@@ -94,7 +94,7 @@ fn view_rewind_slider(state: &State, player: &Player) -> Html {
 
 /// Renders the member count with its − and + buttons, the quorum, and the number of further members that can fail.
 /// These two open the quorum table.
-pub fn view_cluster_size(state: &State, player: &Player) -> Html {
+pub(crate) fn view_cluster_size(state: &State, player: &Player) -> Html {
     let members = player.frame().member_ids.len();
     let QuorumSize {
         quorum,

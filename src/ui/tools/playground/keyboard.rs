@@ -13,7 +13,7 @@ fn closest(event: &Event, selectors: &str) -> Option<Element> {
 }
 
 /// Returns the `keydown` handler of the playground's root element.
-pub fn on_key_down(player: &Player) -> Callback<KeyboardEvent> {
+pub(crate) fn on_key_down(player: &Player) -> Callback<KeyboardEvent> {
     let may_step = player.permits(Permission::ControlPlayback);
     Callback::from(move |event: KeyboardEvent| {
         let is_modified =
@@ -38,7 +38,7 @@ pub fn on_key_down(player: &Player) -> Callback<KeyboardEvent> {
 }
 
 /// Moves the focus from a clicked button to the playground, so that Space pauses instead of pressing the button again.
-pub fn on_mouse_up(event: MouseEvent) {
+pub(crate) fn on_mouse_up(event: MouseEvent) {
     const ROOT: &str = ".pg:has(:focus:is(.btn, .pg-link, .request-row, .stage [role=button]))";
     if let Some(root) = closest(&event, ROOT) {
         let options = FocusOptions::new();

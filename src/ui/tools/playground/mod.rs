@@ -9,12 +9,12 @@ mod status;
 mod tour;
 mod update;
 
-pub use controls::{view_cluster_size, view_playback_bar};
-pub use keyboard::{on_key_down, on_mouse_up};
-pub use notice::{Notice, view_notice};
-pub use saved_state::SavedState;
-pub use status::view_status_line;
-pub use tour::{view_restart_tour_button, view_tour};
+pub(crate) use controls::{view_cluster_size, view_playback_bar};
+pub(crate) use keyboard::{on_key_down, on_mouse_up};
+pub(crate) use notice::{Notice, view_notice};
+pub(crate) use saved_state::SavedState;
+pub(crate) use status::view_status_line;
+pub(crate) use tour::{view_restart_tour_button, view_tour};
 
 use crate::ui::player::{Chunk, Player, Tool, ViewId};
 use crate::ui::scheduler::Shared;
@@ -29,7 +29,7 @@ use quorum_view::playground::{
 const ERROR_DISPLAY_US: u64 = 5_000_000;
 
 #[derive(Clone, PartialEq, Debug)]
-pub enum Message {
+pub(crate) enum Message {
     /// Crashes the leader or restarts crashed members, whichever the playground's crash button currently offers.
     CrashOrRestart,
     /// Starts a new cluster of the same size.
@@ -49,7 +49,7 @@ pub enum Message {
     DismissNotice,
 }
 
-pub struct State {
+pub(crate) struct State {
     /// The guided tour, or `None` if it isn't shown.
     tour: Option<Tour>,
     /// Whether the user has finished the guided tour, in this visit or an earlier one.
@@ -113,7 +113,7 @@ impl Tool for State {
 
 impl State {
     /// Recomputes the view models, unless the clients are still at the `revision` of the last call.
-    pub fn refresh_with_clients(
+    pub(crate) fn refresh_with_clients(
         &mut self,
         player: &Player,
         requests: &[RequestView],
@@ -141,11 +141,11 @@ impl State {
         self.crash_button = playground::crash_button(session);
         let setup_end = player.script.as_ref().map(|it| it.start);
         self.track
-            .set_if_changed(EventTrack::after_setup(session, setup_end));
+            .set_if_changed(EventTrack::new(session, setup_end));
     }
 
     /// Initializes the playground for the player's current session.
-    pub fn init_for_session(&mut self, player: &Player, with_tour: bool) {
+    pub(crate) fn init_for_session(&mut self, player: &Player, with_tour: bool) {
         let session = &player.session;
         self.tour = with_tour.then(Tour::default);
         self.last_edit = Some((session.current_branch(), session.edits()));
@@ -153,7 +153,7 @@ impl State {
     }
 
     /// Ages the error in the status line by `wall_us` of playback. Returns whether that has removed it.
-    pub fn advance_timers(&mut self, wall_us: u64, player: &mut Player) -> bool {
+    pub(crate) fn advance_timers(&mut self, wall_us: u64, player: &mut Player) -> bool {
         let age_us = self.error_age_us + wall_us;
         self.error_age_us = if player.error.is_some() { age_us } else { 0 };
         self.error_age_us >= ERROR_DISPLAY_US && player.error.take().is_some()
@@ -161,7 +161,7 @@ impl State {
 
     /// Returns the button to press next: *Play* if an action waits for it, or else the suggestion of the status line or
     /// the guided tour.
-    pub fn suggested_button(&self, player: &Player) -> Option<TourHighlight> {
+    pub(crate) fn suggested_button(&self, player: &Player) -> Option<TourHighlight> {
         let play = self.awaits_play.then_some(TourHighlight::Play);
         let retry = player.narration().retry_client.map(TourHighlight::Write);
         play.or(retry)

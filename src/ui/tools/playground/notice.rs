@@ -10,7 +10,7 @@ use quorum_words::tr;
 use yew::prelude::*;
 
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-pub enum Notice {
+pub(crate) enum Notice {
     /// An action at the position `at` has replaced `count` later ones, which are still on `branch`.
     ActionsReplaced {
         count: usize,
@@ -82,7 +82,7 @@ impl Notice {
     }
 }
 
-pub fn view_notice(state: &State) -> Html {
+pub(crate) fn view_notice(state: &State) -> Html {
     html! {
         <div class={classes!("pg-notice", (state.notice == Some(Notice::PartitionHint)).then_some("pg-hint"))} role="status">
             if let Some(notice) = state.notice {

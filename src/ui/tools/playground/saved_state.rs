@@ -7,13 +7,13 @@ use quorum_view::playground::{CLIENT_IDS, ClientSettings, Tour};
 
 /// Lines of the form `name value`. A line that is missing or malformed leaves the default.
 #[derive(Clone, PartialEq, Eq, Debug, Default)]
-pub struct SavedState(pub String);
+pub(crate) struct SavedState(pub String);
 
 /// The names of each client's endpoint and key.
 const CLIENT_FIELDS: [(&str, &str); 2] = [("via-a", "key-a"), ("via-b", "key-b")];
 
 impl SavedState {
-    pub fn capture(state: &State, clients: &ClientSettings, player: &Player) -> SavedState {
+    pub(crate) fn capture(state: &State, clients: &ClientSettings, player: &Player) -> SavedState {
         let mut saved = SavedState::default();
         if !player.playback.appears_playing() {
             saved.set("paused", &"");
@@ -32,7 +32,12 @@ impl SavedState {
     }
 
     /// Initializes the playground for the player's session, which is the run that was saved with this state.
-    pub fn restore(&self, state: &mut State, clients: &mut ClientSettings, player: &mut Player) {
+    pub(crate) fn restore(
+        &self,
+        state: &mut State,
+        clients: &mut ClientSettings,
+        player: &mut Player,
+    ) {
         let number = |name| self.get(name)?.parse::<u64>().ok();
         state.init_for_session(player, false);
         state.tour = number("tour").map(Tour::from_bits);
@@ -53,14 +58,14 @@ impl SavedState {
         }
     }
 
-    pub fn get(&self, name: &str) -> Option<&str> {
+    pub(crate) fn get(&self, name: &str) -> Option<&str> {
         self.0
             .split('\n')
             .find_map(|line| line.strip_prefix(name)?.strip_prefix(' '))
     }
 
     /// Adds a line. Text fields can't contain line breaks.
-    pub fn set(&mut self, name: &str, value: &dyn std::fmt::Display) {
+    pub(crate) fn set(&mut self, name: &str, value: &dyn std::fmt::Display) {
         self.0 += &format!("{name} {value}\n");
     }
 }

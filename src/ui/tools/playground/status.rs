@@ -6,7 +6,7 @@ use quorum_words::tr;
 use yew::prelude::*;
 
 /// Renders the status line. `announcement` is the screen reader's text, which changes less often.
-pub fn view_status_line(player: &Player, announcement: &AttrValue) -> Html {
+pub(crate) fn view_status_line(player: &Player, announcement: &AttrValue) -> Html {
     let error = player
         .error_for_view(ViewId::Stage)
         .or_else(|| player.error_for_view(ViewId::Write));

@@ -8,7 +8,7 @@ use quorum_words::tr;
 use yew::prelude::*;
 
 /// Renders the button that starts the tour, unless the tour is in progress.
-pub fn view_restart_tour_button(state: &State) -> Html {
+pub(crate) fn view_restart_tour_button(state: &State) -> Html {
     html! {
         if state.tour_prompt.as_ref().is_none_or(|prompt| prompt.step == TOUR_STEP_COUNT) {
             {button("btn ghost", tr!("tour.again"), Message::RestartTour)}
@@ -17,7 +17,7 @@ pub fn view_restart_tour_button(state: &State) -> Html {
 }
 
 /// Renders the current step of the guided tour, or nothing if the tour isn't shown. `next` follows its last prompt.
-pub fn view_tour(state: &State, player: &Player, next: Html) -> Html {
+pub(crate) fn view_tour(state: &State, player: &Player, next: Html) -> Html {
     let Some(prompt) = &state.tour_prompt else {
         return Html::default();
     };

@@ -10,7 +10,7 @@ use quorum_words::tr;
 impl State {
     /// Reacts to an action since the last call, and returns whether there was one. A pause lasts, but a hold ends,
     /// unless the guided tour now waits for a write.
-    pub fn after_update(&mut self, player: &mut Player) -> bool {
+    pub(crate) fn after_update(&mut self, player: &mut Player) -> bool {
         (self.clients_revision, self.error_age_us) = (None, 0);
         let (session, playback) = (&player.session, &mut player.playback);
         let edit = (session.current_branch(), session.edits());
@@ -78,7 +78,7 @@ impl State {
     }
 
     /// Pauses at the next or the previous sentence. It has no message of this tool, so that its code can load later.
-    pub fn step(&mut self, forward: bool, player: &mut Player) {
+    pub(crate) fn step(&mut self, forward: bool, player: &mut Player) {
         self.notice.take_if(|it| it.is_about_step());
         if !player.step_status_line(forward)
             && !matches!(self.notice, Some(Notice::ActionsReplaced { .. }))

@@ -5,8 +5,8 @@
 mod stops;
 mod view;
 
-pub use stops::StopProgress;
-pub use view::{view_bar, view_problems};
+pub(crate) use stops::StopProgress;
+pub(crate) use view::{view_bar, view_problems};
 
 use crate::ui::player::{Chunk, Effect, Player, ScriptPlayback, Tool, script_slice};
 use quorum_script::BlockView;
@@ -18,7 +18,7 @@ use quorum_view::scenarios::{
 };
 
 #[derive(Clone, PartialEq, Eq, Debug)]
-pub enum Message {
+pub(crate) enum Message {
     OpenScript(String),
     OpenBuiltIn(String),
     /// Records the next slice of the script that is being opened.
@@ -53,7 +53,7 @@ struct OpenScenario {
 
 /// The step whose caption is shown.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-pub struct ShownStep {
+pub(crate) struct ShownStep {
     pub index: usize,
     pub view: BlockView,
     /// The step's start and end, or `None` once the reader has left the script.
@@ -62,7 +62,7 @@ pub struct ShownStep {
 }
 
 #[derive(Default)]
-pub struct State {
+pub(crate) struct State {
     pub shown_step: Option<ShownStep>,
     open: Option<OpenScenario>,
     /// The scenario that becomes `open` once the page has switched to its run.
@@ -130,16 +130,16 @@ impl Tool for State {
 }
 
 impl State {
-    pub fn is_opening(&self) -> bool {
+    pub(crate) fn is_opening(&self) -> bool {
         self.loader.is_some()
     }
 
     /// Returns the number of steps of the open scenario, without its conclusion.
-    pub fn step_count(&self) -> Option<usize> {
+    pub(crate) fn step_count(&self) -> Option<usize> {
         Some(self.open.as_ref()?.outline.step_count())
     }
 
-    pub fn script(&self) -> Option<CaptionedScript> {
+    pub(crate) fn script(&self) -> Option<CaptionedScript> {
         let OpenScenario {
             outline,
             playback,
@@ -150,12 +150,12 @@ impl State {
         Some(script.with_heartbeat_steps(heartbeat_steps.clone()))
     }
 
-    pub fn cancel_opening(&mut self) {
+    pub(crate) fn cancel_opening(&mut self) {
         self.loader = None;
     }
 
     /// Starts playback if the reader's first action finds it paused between two steps, where the reader didn't pause it.
-    pub fn after_reader_action(&mut self, player: &mut Player) {
+    pub(crate) fn after_reader_action(&mut self, player: &mut Player) {
         if let Some(open) = self.open.as_mut().filter(|it| !it.has_reader_actions) {
             let position = position_on_branch(&player.session, open.playback.branch);
             let step_start = open.outline.timeline.steps[open.step].start;

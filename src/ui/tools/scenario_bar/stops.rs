@@ -5,7 +5,7 @@ use crate::ui::player::Player;
 
 /// A scenario's place among its stops, which the host page of a code block follows.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Default)]
-pub struct StopProgress {
+pub(crate) struct StopProgress {
     /// The stop that the playhead has reached, or that comes next.
     pub stop: usize,
     pub last_stop: usize,

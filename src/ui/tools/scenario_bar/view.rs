@@ -10,7 +10,7 @@ use yew::prelude::*;
 /// The largest number of steps that a slide shows as dots.
 const MAX_DOTS: usize = 12;
 
-pub fn view_bar(state: &State, player: &Player, is_slide: bool) -> Html {
+pub(crate) fn view_bar(state: &State, player: &Player, is_slide: bool) -> Html {
     let Some(open) = &state.open else {
         return Html::default();
     };
@@ -76,7 +76,7 @@ impl OpenScenario {
     }
 }
 
-pub fn view_problems(problems: &[ScriptProblem]) -> Html {
+pub(crate) fn view_problems(problems: &[ScriptProblem]) -> Html {
     let items = problems.iter().map(|problem| {
         html! {
             <li>

@@ -4,7 +4,7 @@ mod page;
 #[cfg(test)]
 mod tests;
 
-pub use page::view_panel_buttons;
+pub(crate) use page::view_panel_buttons;
 
 use crate::ui::browser::media_matches;
 use crate::ui::player::{Effect, Navigation, Player, ScriptPlayback, Tool, ViewId};
@@ -22,7 +22,7 @@ use yew::Html;
 const NO_ROOM_FOR_FIGURE_QUERY: &str = "(width < 100em)";
 
 #[derive(Clone, PartialEq, Eq, Debug)]
-pub enum Message {
+pub(crate) enum Message {
     Open(&'static Scenario),
     ShowList,
     /// Shows the panel of Figure 8 with this label, and opens the other ending if necessary.
@@ -84,7 +84,7 @@ impl ActiveScenario {
 
 /// The state of the open scenario that is persisted in browser storage.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-pub struct SavedScenario {
+pub(crate) struct SavedScenario {
     pub scenario: &'static Scenario,
     /// The 1-based number of the history branch with the scenario's scripted run, or 0 if that branch was deleted.
     pub branch_number: usize,
@@ -93,7 +93,7 @@ pub struct SavedScenario {
 }
 
 #[derive(Default)]
-pub struct State {
+pub(crate) struct State {
     /// The scenario that the current simulation run belongs to.
     active: Option<ActiveScenario>,
     /// A newly opened scenario. It moves to `active` once the app has switched to the scenario's simulation run.
@@ -145,12 +145,12 @@ impl Tool for State {
 impl State {
     /// Returns whether the panel shows a scenario rather than the list.
     #[cfg(test)]
-    pub fn is_scenario_open(&self) -> bool {
+    pub(crate) fn is_scenario_open(&self) -> bool {
         self.active.is_some() && !self.shows_list
     }
 
     /// Returns the script's comment at the playhead, unless the user has left the scripted run.
-    pub fn current_caption(&self) -> Option<&'static str> {
+    pub(crate) fn current_caption(&self) -> Option<&'static str> {
         let active = self
             .active
             .as_ref()
@@ -161,12 +161,12 @@ impl State {
         )
     }
 
-    pub fn active_name(&self) -> Option<&'static str> {
+    pub(crate) fn active_name(&self) -> Option<&'static str> {
         Some(self.active.as_ref()?.scenario.name)
     }
 
     /// Returns the open scenario's captions, from its opening position on.
-    pub fn script(&self) -> Option<CaptionedScript> {
+    pub(crate) fn script(&self) -> Option<CaptionedScript> {
         let ActiveScenario {
             scenario, playback, ..
         } = self.active.as_ref()?;
@@ -228,7 +228,7 @@ impl State {
     }
 
     /// Returns the active scenario's state for browser storage, or `None` if there is no active scenario.
-    pub fn to_saved(&self, player: &Player) -> Option<SavedScenario> {
+    pub(crate) fn to_saved(&self, player: &Player) -> Option<SavedScenario> {
         let active = self.active.as_ref()?;
         let mut branches = player.session.branches();
         let branch = branches.position(|branch| branch.id == active.playback.branch);
@@ -240,7 +240,7 @@ impl State {
     }
 
     /// Reactivates a saved scenario after its run has been restored into `player`.
-    pub fn restore(&mut self, saved: SavedScenario, player: &mut Player) {
+    pub(crate) fn restore(&mut self, saved: SavedScenario, player: &mut Player) {
         let opening = PaperOpening::of(saved.scenario);
         select_view(
             opening.filter(|_| player.session.world().uses_paper_preset()),

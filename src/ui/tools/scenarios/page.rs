@@ -13,7 +13,7 @@ use quorum_view::scenarios::{
 use quorum_words::{key, tr};
 use yew::prelude::*;
 
-pub fn view(state: &State) -> Html {
+pub(crate) fn view(state: &State) -> Html {
     match &state.active {
         Some(active) if !state.shows_list => active.view(),
         _ => view_list(),
@@ -21,7 +21,7 @@ pub fn view(state: &State) -> Html {
 }
 
 /// Renders a button for each panel of Figure 8, if that is the open scenario.
-pub fn view_panel_buttons(state: &State) -> Option<Html> {
+pub(crate) fn view_panel_buttons(state: &State) -> Option<Html> {
     state
         .active
         .as_ref()

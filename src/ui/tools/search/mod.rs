@@ -18,7 +18,7 @@ use yew::Html;
 const MAX_MEMBERS: usize = 7;
 
 #[derive(Clone, PartialEq, Eq, Debug)]
-pub enum Message {
+pub(crate) enum Message {
     SetMembers(usize),
     /// Selects the kinds of faults to inject, by index into [`Profile::ALL`].
     SetProfile(usize),
@@ -60,7 +60,7 @@ impl Default for Form {
 }
 
 #[derive(Default)]
-pub struct State {
+pub(crate) struct State {
     form: Form,
     search: Option<Box<Search>>,
     /// The Web Workers that run the search. If `None`, the search runs on the main thread between animation frames.

@@ -15,7 +15,7 @@ use quorum_workbench::search::{
 use std::fmt::Display;
 use yew::prelude::*;
 
-pub fn view(state: &State) -> Html {
+pub(crate) fn view(state: &State) -> Html {
     let search = state.search.as_ref();
     let progress = search.map(|search| search.progress()).unwrap_or_default();
     let is_searching = state.is_searching();

@@ -40,7 +40,7 @@ const INCIDENT_CHART_CONFIG: &ChartConfig = &ChartConfig {
     ..*CHART_CONFIG
 };
 
-pub type Message = Gesture;
+pub(crate) type Message = Gesture;
 
 /// The inputs of a diagram. The state's own inputs clear the key when they change.
 #[derive(PartialEq)]
@@ -52,7 +52,7 @@ struct CacheKey {
     options: DiagramOptions,
 }
 
-pub struct State {
+pub(crate) struct State {
     /// The laid-out sequence diagram, or `None` until the chart has been measured.
     pub diagram: Option<Shared<Diagram>>,
     pub viewport: ChartViewport,
@@ -190,7 +190,7 @@ impl Tool for State {
 
 impl State {
     /// Returns the time range on screen, if the user has chosen it.
-    pub fn chosen_window(&self, player: &Player) -> Option<TimeWindow> {
+    pub(crate) fn chosen_window(&self, player: &Player) -> Option<TimeWindow> {
         (!self.is_fitted && player.open_views.contains(&ViewId::Sequence))
             .then_some(self.viewport.time_window)
     }
@@ -243,7 +243,7 @@ fn save_svg_effect(state: &State, player: &Player) -> Effect {
 }
 
 /// Returns the visible time range of the sequence diagram as an SVG document.
-pub fn export_svg(state: &State, player: &Player) -> String {
+pub(crate) fn export_svg(state: &State, player: &Player) -> String {
     let (window, session) = (state.viewport.time_window, &player.session);
     let options = DiagramOptions {
         window,
@@ -286,7 +286,7 @@ fn to_command_target(item: Selectable) -> Option<CommandTarget> {
     }
 }
 
-pub fn view(state: &State, player: &Player) -> Html {
+pub(crate) fn view(state: &State, player: &Player) -> Html {
     let props = ChartProps {
         config: if player.incident.is_some() {
             INCIDENT_CHART_CONFIG
@@ -332,7 +332,7 @@ fn view_tools(state: &State, player: &Player) -> Html {
 
 /// Renders the diagram at the playhead without controls, for an exported image or a frame of an animation. Without a
 /// `window`, it is fitted.
-pub fn view_for_image(
+pub(crate) fn view_for_image(
     player: &Player,
     size: (f64, f64),
     step: Option<(Position, Position)>,

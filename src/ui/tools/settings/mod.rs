@@ -8,7 +8,7 @@ mod tests;
 mod topology;
 
 use crate::ui::player::{Effect, Navigation, Player, Tool, ViewId};
-pub use panel::view;
+pub(crate) use panel::view;
 use quorum_base::CollectByInsert;
 use quorum_cluster::{EtcdVersion, WorldOptions};
 use quorum_raft::rules::{Rule, Rules};
@@ -29,7 +29,7 @@ use quorum_workbench::topology::{
 use std::collections::BTreeMap;
 
 #[derive(Clone, PartialEq, Debug)]
-pub enum Message {
+pub(crate) enum Message {
     SetMembers(String),
     SetSeed(String),
     /// Sets the seed to a random value; `None` if the browser could not generate one.
@@ -63,7 +63,7 @@ pub enum Message {
 }
 
 #[derive(Clone, PartialEq, Debug, Default)]
-pub struct State {
+pub(crate) struct State {
     member_count_input: NumberInputState,
     seed_input: NumberInputState,
     /// The preset that supplies the value of every option without an override.
@@ -193,7 +193,7 @@ impl Tool for State {
 impl State {
     /// Fills the form with the settings of the current simulation run. The run's etcd version is kept only if the user
     /// chose it here: scenarios, lessons and old links use 3.5 merely because they name no version.
-    pub fn load_from_run(&mut self, player: &Player) {
+    pub(crate) fn load_from_run(&mut self, player: &Player) {
         let options = player.session.options();
         let uses_paper_preset = player.session.world().uses_paper_preset();
         let preset = Preset::from_options(options).filter(|_| !uses_paper_preset);

@@ -8,7 +8,7 @@ use quorum_view::settings::{Field, FieldInput, Section};
 use quorum_words::{key, tr};
 use yew::prelude::*;
 
-pub fn view_option_sections(state: &State, errors: &FieldErrors) -> Html {
+pub(crate) fn view_option_sections(state: &State, errors: &FieldErrors) -> Html {
     let sections = Section::ALL.iter().map(|section| {
         let changed = state.is_section_changed(*section);
         let is_shown = |field: &&Field| **field != Field::MaxElectionTimeout || state.has_custom_election_range();

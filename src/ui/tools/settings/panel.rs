@@ -16,7 +16,7 @@ use quorum_words::{key, tr};
 use quorum_workbench::topology::{Placement, PlacementError};
 use yew::prelude::*;
 
-pub fn view(state: &State, player: &Player) -> Html {
+pub(crate) fn view(state: &State, player: &Player) -> Html {
     memo(PanelProps {
         state: state.clone(),
         can_compare: state.placement == Placement::from_session(&player.session)

@@ -12,7 +12,7 @@ use quorum_workbench::topology::{
 };
 use yew::prelude::*;
 
-pub fn view_topology_preset_select(state: &State) -> Html {
+pub(crate) fn view_topology_preset_select(state: &State) -> Html {
     let current = state
         .placement
         .as_ref()
@@ -39,7 +39,10 @@ pub fn view_topology_preset_select(state: &State) -> Html {
 
 /// Renders each member's region and zone, and a round-trip time input for each pair of regions. `invalid` identifies an
 /// input with an invalid value, and gives its error message.
-pub fn view_member_locations(plan: &Placement, invalid: Option<(RegionPair, String)>) -> Html {
+pub(crate) fn view_member_locations(
+    plan: &Placement,
+    invalid: Option<(RegionPair, String)>,
+) -> Html {
     let members = (1..).map(NodeId).zip(&plan.members).enumerate();
     let members = members.map(|(index, (id, location))| {
         let name = names::default_member_name(id);

@@ -8,7 +8,7 @@ use quorum_words::tr;
 use yew::prelude::*;
 
 /// Renders the progress dialog while a run is opening, and the error dialog if opening failed.
-pub fn view_dialogs(state: &State) -> Html {
+pub(crate) fn view_dialogs(state: &State) -> Html {
     let opening = state.replay_progress().map(view_progress_dialog);
     let error = state.error().map(|text| view_error_dialog(text, state));
     let failure = state.failure.as_deref().map(view_failure_dialog);

@@ -10,12 +10,12 @@ use yew::prelude::*;
 
 const CLOSE: Navigation = Navigation::CloseView(ViewId::Share);
 
-pub fn view_button(is_open: bool) -> Html {
+pub(crate) fn view_button(is_open: bool) -> Html {
     view_share_button(Some(is_open), tr!("recording.share").into())
 }
 
 /// Renders the dialog with the tab `open`. `options` apply to more than one tab. Only a run has a code block.
-pub fn view_dialog(open: ViewId, shows_run: bool, options: Html, content: Html) -> Html {
+pub(crate) fn view_dialog(open: ViewId, shows_run: bool, options: Html, content: Html) -> Html {
     let (title, id) = (tr!("recording.share"), open.info().tab_id);
     let tabs = ViewId::SHARE_TABS
         .into_iter()
@@ -39,7 +39,7 @@ pub fn view_dialog(open: ViewId, shows_run: bool, options: Html, content: Html) 
 }
 
 /// Renders the choice between the open lesson or scenario and its run. A scenario's file is always its run.
-pub fn view_content_switch(state: &State, tab: ViewId) -> Html {
+pub(crate) fn view_content_switch(state: &State, tab: ViewId) -> Html {
     let scenario = state.scenario.as_ref().filter(|_| tab != ViewId::File);
     let lesson = state.lesson.as_ref().map(|it| &it.title[..]);
     html! {

@@ -11,7 +11,7 @@ use quorum_words::{key, tr};
 use yew::prelude::*;
 
 /// Renders the tab. A screen that doesn't show a run has nothing to save.
-pub fn view(state: &State, shows_run: bool, recent_runs: Html) -> Html {
+pub(crate) fn view(state: &State, shows_run: bool, recent_runs: Html) -> Html {
     let is_lesson = state.lesson_to_share().is_some();
     html! {
         <>

@@ -11,7 +11,7 @@ use quorum_words::tr;
 use yew::prelude::*;
 
 /// Renders the tab for a run, a scenario or a lesson. A link to the run opens at `destination`.
-pub fn view(state: &State, destination: Location) -> Html {
+pub(crate) fn view(state: &State, destination: Location) -> Html {
     if let Some(scenario) = state.scenario_to_share() {
         let (link, label) = (base_url() + &scenario.to_url(), tr!("share.scenario-link"));
         return view_link(state, link, label, tr!("share.link.scenario"));
@@ -37,7 +37,7 @@ pub fn view(state: &State, destination: Location) -> Html {
 }
 
 /// Renders the tab for *Edit logs*.
-pub fn view_for_logs(state: &State, logs: &Location) -> Html {
+pub(crate) fn view_for_logs(state: &State, logs: &Location) -> Html {
     view_link(
         state,
         base_url() + &logs.to_url(),

@@ -14,10 +14,10 @@ mod tests;
 use crate::ui::browser::read_text_file;
 use crate::ui::player::{Chunk, Effect, Navigation, Player, Tool, ViewId, dispatcher};
 use crate::ui::router::Location;
-pub use alerts::view_dialogs;
-pub use dialog::{view_button, view_content_switch, view_dialog};
-pub use file_tab::view as view_file_tab;
-pub use link_tab::{view as view_link_tab, view_for_logs as view_logs_link_tab};
+pub(crate) use alerts::view_dialogs;
+pub(crate) use dialog::{view_button, view_content_switch, view_dialog};
+pub(crate) use file_tab::view as view_file_tab;
+pub(crate) use link_tab::{view as view_link_tab, view_for_logs as view_logs_link_tab};
 use quorum_sharing::embed::{EmbedContent, ShareableLesson};
 use quorum_timeline::{
     FILE_ENDING, MAX_TEXT, OpenError, Replay, ReplayProgress, Replayer, Saved, Session,
@@ -31,7 +31,7 @@ use web_sys::File;
 const INITIAL_REPLAY_STEPS: u64 = 3_000;
 
 #[derive(Clone, PartialEq, Debug)]
-pub enum Message {
+pub(crate) enum Message {
     /// Creates a new link and copies it to the clipboard.
     CopyLink,
     /// Shares the current simulation run (`true`), or the open lesson or scenario (`false`).
@@ -66,7 +66,7 @@ enum RunSource {
 }
 
 #[derive(Default)]
-pub struct State {
+pub(crate) struct State {
     /// The simulation run or lesson that the share link opens, or the error from creating the link.
     link_target: Option<Result<EmbedContent, String>>,
     /// The link that was last copied to the clipboard, and whether that succeeded.
@@ -151,7 +151,7 @@ impl Tool for State {
 
 impl State {
     /// Opens a run from browser storage. `saved` is the result of parsing `text`.
-    pub fn open_stored_run(
+    pub(crate) fn open_stored_run(
         &mut self,
         text: &str,
         saved: Result<Saved, OpenError>,
@@ -160,40 +160,40 @@ impl State {
         self.open_run(saved, RunSource::Storage(text.into()), player);
     }
 
-    pub fn cancel_opening(&mut self) {
+    pub(crate) fn cancel_opening(&mut self) {
         self.pending_replay = None;
     }
 
     /// Opens a dialog with the reason why an action has failed.
-    pub fn report_failure(&mut self, reason: String) {
+    pub(crate) fn report_failure(&mut self, reason: String) {
         self.failure = Some(reason);
     }
 
     /// Returns the replay progress of the run that is being opened, if any. While it is `Some`, the caller must send
     /// [`Message::ContinueOpening`] on each animation frame.
-    pub fn replay_progress(&self) -> Option<ReplayProgress> {
+    pub(crate) fn replay_progress(&self) -> Option<ReplayProgress> {
         let (replayer, _) = self.pending_replay.as_ref()?;
         Some(replayer.progress())
     }
 
     /// Returns whether a run from browser storage failed to open and can be saved as a file.
-    pub fn has_failed_run(&self) -> bool {
+    pub(crate) fn has_failed_run(&self) -> bool {
         self.failed_run.is_some()
     }
 
     /// Returns the message in the error dialog, until the user dismisses it.
-    pub fn error(&self) -> Option<&str> {
+    pub(crate) fn error(&self) -> Option<&str> {
         self.error.as_deref()
     }
 
     /// Opens the error dialog with this message.
-    pub fn set_error(&mut self, error: String) {
+    pub(crate) fn set_error(&mut self, error: String) {
         self.error = Some(error);
     }
 
     /// Creates the share link when the dialog opens. The link points to `lesson`, unless that is `None` or the student
     /// has left the lesson's script (`is_exploring`). In those cases it points to the simulation run.
-    pub fn on_dialog_open(
+    pub(crate) fn on_dialog_open(
         &mut self,
         player: &Player,
         lesson: Option<ShareableLesson>,
@@ -206,17 +206,18 @@ impl State {
     }
 
     /// Returns whether the simulation run is shared even if a lesson is open.
-    pub fn prefers_run(&self) -> bool {
+    #[cfg(test)]
+    pub(crate) fn prefers_run(&self) -> bool {
         self.prefers_run
     }
 
     /// Returns the open lesson, unless the user has chosen to share the simulation run instead.
-    pub fn lesson_to_share(&self) -> Option<&ShareableLesson> {
+    pub(crate) fn lesson_to_share(&self) -> Option<&ShareableLesson> {
         self.lesson.as_ref().filter(|_| !self.prefers_run)
     }
 
     /// Returns the link to the open scenario, unless the user has acted in it or has chosen to share the run instead.
-    pub fn scenario_to_share(&self) -> Option<&Location> {
+    pub(crate) fn scenario_to_share(&self) -> Option<&Location> {
         self.scenario.as_ref().filter(|_| !self.prefers_run)
     }
 
@@ -283,7 +284,7 @@ fn download_run_effect(name: &str, text: String) -> Effect {
 }
 
 /// Reads the first of the chosen or dropped files and dispatches `Message::FileRead`.
-pub fn read_first_file(files: &[File]) {
+pub(crate) fn read_first_file(files: &[File]) {
     if let Some(file) = files.first() {
         let on_load = dispatcher().reform(Message::FileRead);
         read_text_file(file, MAX_TEXT, &OpenError::TooLong.localize(), on_load);

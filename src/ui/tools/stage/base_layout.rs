@@ -76,7 +76,7 @@ pub(crate) fn layout_members(
 
 /// The inputs of a [`BaseLayout`], which also serve as its cache key.
 #[derive(PartialEq)]
-pub struct LayoutInputs {
+pub(crate) struct LayoutInputs {
     size: (f64, f64),
     zoom: f64,
     member_ids: Vec<NodeId>,
@@ -91,7 +91,7 @@ pub struct LayoutInputs {
 }
 
 impl LayoutInputs {
-    pub fn new(size: (f64, f64), zoom: f64, props: &StageProps) -> LayoutInputs {
+    pub(crate) fn new(size: (f64, f64), zoom: f64, props: &StageProps) -> LayoutInputs {
         let frame = &props.frame;
         // If some links are cut one way only, just the fully isolated groups get a line.
         let mut sides =
@@ -125,7 +125,7 @@ impl LayoutInputs {
     }
 }
 
-pub struct BaseLayout {
+pub(crate) struct BaseLayout {
     pub inputs: LayoutInputs,
     /// The layout of the Kubernetes demo, if shown. The demo is drawn above the etcd members, at negative y.
     pub kubernetes: Option<KubernetesLayout>,
@@ -138,7 +138,7 @@ pub struct BaseLayout {
 }
 
 impl BaseLayout {
-    pub fn new(inputs: LayoutInputs) -> BaseLayout {
+    pub(crate) fn new(inputs: LayoutInputs) -> BaseLayout {
         let (ids, size, controls) = (&inputs.member_ids, inputs.size, inputs.corners);
         let workers = inputs.worker_node_count;
         let kubernetes =

@@ -20,7 +20,7 @@ const MAX_ENDPOINT_COLUMNS: usize = 11;
 const MAX_ARIA_LABEL_COLUMNS: usize = 160;
 
 #[derive(PartialEq)]
-pub struct ClientProps {
+pub(crate) struct ClientProps {
     pub client: Shared<ClientView>,
     pub request: Option<RequestRow>,
     pub size: ClientCardSize,

@@ -10,7 +10,7 @@ use quorum_words::tr;
 use yew::prelude::*;
 
 /// Renders the buttons that inspect the network and start a newly added member.
-pub fn view_corner_buttons(props: &StageProps) -> Html {
+pub(crate) fn view_corner_buttons(props: &StageProps) -> Html {
     html! {
         <div class="stagebar">
             if props.corners == StageCorners::Buttons && props.frame.member_ids.len() > 1 && props.can_partition {

@@ -35,7 +35,7 @@ pub(crate) fn zoom_for_size((width, height): (f64, f64), has_kubernetes: bool) -
     stage_zoom((width, height))
 }
 
-pub enum DiagramMessage {
+pub(crate) enum DiagramMessage {
     /// The stage's container has a new width and height, in pixels.
     Resized(f64, f64),
     /// `pointerdown` on the background or on a member. The user may be starting to draw a partition line.
@@ -50,7 +50,7 @@ pub enum DiagramMessage {
 }
 
 #[derive(Default)]
-pub struct StageDiagram {
+pub(crate) struct StageDiagram {
     container_ref: NodeRef,
     background_ref: NodeRef,
     size: (f64, f64),

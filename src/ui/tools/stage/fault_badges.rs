@@ -6,7 +6,7 @@ use quorum_words::tr;
 use yew::prelude::*;
 
 /// Renders the SVG hatch pattern that fills paused members.
-pub fn view_paused_pattern() -> Html {
+pub(crate) fn view_paused_pattern() -> Html {
     html! {
         <defs>
             <pattern id="hatch" width="6" height="6" patternUnits="userSpaceOnUse" patternTransform="rotate(45)">
@@ -17,7 +17,7 @@ pub fn view_paused_pattern() -> Html {
 }
 
 /// Renders a member's fault badges. A healthy member has none.
-pub fn view_badges(machine: &MachineView, radius: f64, scale: f64) -> Html {
+pub(crate) fn view_badges(machine: &MachineView, radius: f64, scale: f64) -> Html {
     let offset = radius * 0.78 + 4.0 * scale;
     // Shrink the badges on a small member, which they would otherwise hide.
     let size = format_coord(scale.max(0.7));

@@ -15,7 +15,7 @@ const MAX_CLICK_DISTANCE_PX: f64 = 8.0;
 const MOUSE_TOUCH_HIT_RADII_PX: (f64, f64) = (10.0, 22.0);
 
 /// A pointer gesture in progress on the stage.
-pub enum Gesture {
+pub(crate) enum Gesture {
     /// Drawing a freehand line through the given points, to partition the network.
     DrawLine(Vec<Point>),
     /// Dragging an existing partition line: its index, the start of the drag and the current pointer position.
@@ -35,7 +35,7 @@ fn split_members(positions: &Positions, stroke: &[Point]) -> Option<(Vec<NodeId>
 }
 
 /// Returns the maximum distance at which the event's pointer hits a link, in pixels. It is larger for touch.
-pub fn hit_radius(event: &PointerEvent) -> f64 {
+pub(crate) fn hit_radius(event: &PointerEvent) -> f64 {
     match event.pointer_type().as_str() {
         "mouse" | "pen" => MOUSE_TOUCH_HIT_RADII_PX.0,
         _ => MOUSE_TOUCH_HIT_RADII_PX.1,
@@ -44,7 +44,7 @@ pub fn hit_radius(event: &PointerEvent) -> f64 {
 
 /// Handles `touchmove`, so that a finger drags a member or a partition line instead of scrolling the page. Browsers
 /// ignore `touch-action` inside an SVG, and Yew's touch listeners are passive.
-pub fn prevent_scroll_during_drag(event: Event) {
+pub(crate) fn prevent_scroll_during_drag(event: Event) {
     let target = event.target_unchecked_into::<web_sys::Element>();
     if let Ok(Some(_)) = target.closest(".stage:has(.wall) :is(.member, .member-text, .wall)") {
         event.prevent_default();
@@ -53,7 +53,7 @@ pub fn prevent_scroll_during_drag(event: Event) {
 
 impl Gesture {
     /// Returns the gesture that starts at `at`, other than on a partition line.
-    pub fn new(positions: &Positions, at: Point) -> Gesture {
+    pub(crate) fn new(positions: &Positions, at: Point) -> Gesture {
         let can_move = !positions.partition_lines().is_empty();
         match positions.member_layout.member_at(at).filter(|_| can_move) {
             Some(member) => Gesture::DragMember(member, at, at),
@@ -62,7 +62,7 @@ impl Gesture {
     }
 
     /// Updates the gesture with a new pointer position. Returns whether the stage needs to re-render.
-    pub fn move_to(&mut self, at: Point) -> bool {
+    pub(crate) fn move_to(&mut self, at: Point) -> bool {
         match self {
             Gesture::DrawLine(stroke) => {
                 let far = stroke.last().is_none_or(|last| last.distance(at) > 3.0);
@@ -79,7 +79,7 @@ impl Gesture {
     }
 
     /// Returns whether the gesture has moved too far to be a click on a member.
-    pub fn is_drag(&self) -> bool {
+    pub(crate) fn is_drag(&self) -> bool {
         let ends = match self {
             Gesture::DrawLine(stroke) => stroke.first().zip(stroke.last()),
             Gesture::DragMember(_, from, to) => Some((from, to)),
@@ -122,7 +122,7 @@ impl Gesture {
 
     /// Ends the gesture on `pointerup` and returns the `Message` that applies it, if any. If the gesture was a click
     /// within `radius` pixels of a network link, selects that link and returns `None`.
-    pub fn finish(self, positions: &Positions, radius: f64) -> Option<Message> {
+    pub(crate) fn finish(self, positions: &Positions, radius: f64) -> Option<Message> {
         match &self {
             Gesture::DragMember(member, _, to) => Some(Message::MoveMember {
                 member: *member,
@@ -166,7 +166,7 @@ impl Gesture {
     }
 
     /// Renders the gesture's preview line, labelled with the number of members on each side.
-    pub fn view(&self, positions: &Positions) -> Html {
+    pub(crate) fn view(&self, positions: &Positions) -> Html {
         let (line, cuts) = (
             self.preview_line_points(positions),
             positions.partition_lines(),

@@ -19,7 +19,7 @@ use quorum_words::tr;
 use yew::prelude::*;
 
 /// Renders the Kubernetes demo, or nothing if the simulation run has none.
-pub fn view(props: &StageProps, positions: &Shared<Positions>) -> Html {
+pub(crate) fn view(props: &StageProps, positions: &Shared<Positions>) -> Html {
     let (Some(demo), Some(layout)) = (&props.kubernetes, &positions.kubernetes) else {
         return Html::default();
     };

@@ -11,7 +11,7 @@ const AREA_PER_LABEL_PX2: f64 = 19_000.0;
 
 /// The time interval in which each in-flight message shows its label, chosen so that the label covers nothing.
 #[derive(Default)]
-pub struct LabelSchedule {
+pub(crate) struct LabelSchedule {
     label_intervals: Vec<(FlightId, Trajectory, Option<LabelInterval>)>,
 }
 
@@ -19,7 +19,7 @@ impl LabelSchedule {
     /// Chooses when each message in `flights` shows its label. Keeps the previous choice if the trajectory is the same.
     /// Each comes with its path and the size of its label. With `keeps_labels`, a label is shown along the whole path
     /// unless the labels crowd.
-    pub fn refresh(
+    pub(crate) fn refresh(
         &mut self,
         positions: &Positions,
         flights: &[(FlightId, MessagePath, (f64, f64))],
@@ -60,7 +60,7 @@ impl LabelSchedule {
                 {
                     Some((sent, ends))
                 } else if concurrent.len() < max_labels {
-                    layout.label_times_avoiding(course, &concurrent, occupied)
+                    layout.label_interval(course, &concurrent, occupied)
                 } else {
                     None
                 },
@@ -72,7 +72,7 @@ impl LabelSchedule {
     }
 
     /// Returns the part of a message's path along which its label is shown, or `None` if it is never shown.
-    pub fn label_path(&self, id: FlightId, path: &MessagePath) -> Option<MessagePath> {
+    pub(crate) fn label_path(&self, id: FlightId, path: &MessagePath) -> Option<MessagePath> {
         let (_, course, shown) = self
             .label_intervals
             .iter()

@@ -34,7 +34,7 @@ const MAX_LONG_NAME_WIDTH: usize = 20;
 const NAME_CHAR_WIDTH_EM: f64 = 0.56;
 
 #[derive(PartialEq)]
-pub struct MemberProps {
+pub(crate) struct MemberProps {
     pub member: Shared<MemberView>,
     /// The member's abbreviated name, shown in its circle when no etcd value is shown there.
     pub short_name: String,

@@ -19,7 +19,7 @@ const MIN_THREE_LINE_RADIUS_PX: f64 = 20.0;
 
 /// One member's replica of the key that the stage displays.
 #[derive(Clone, PartialEq)]
-pub struct KeyValueProps {
+pub(crate) struct KeyValueProps {
     /// The etcd key whose value is shown in each member's circle, or an empty string if there is none.
     pub key: String,
     pub value: MemberValue,
@@ -30,7 +30,7 @@ pub struct KeyValueProps {
 impl KeyValueProps {
     /// Renders a member's badges: a tag with the value of a logged but unapplied write, and *stale* if the member is
     /// out of date. `hides_spoilers` omits *stale*, which could give away a quiz answer.
-    pub fn view_badges(
+    pub(crate) fn view_badges(
         &self,
         pos: &MemberPlace,
         layout: &StageLayout,
@@ -45,7 +45,7 @@ impl KeyValueProps {
     }
 
     /// Renders the applied value, centred `dy` pixels below the centre of the member's circle.
-    pub fn view_applied_value(&self, layout: &StageLayout, dy: f64) -> Html {
+    pub(crate) fn view_applied_value(&self, layout: &StageLayout, dy: f64) -> Html {
         let sizes = layout.member_metrics();
         let full = self.value.applied.as_deref().unwrap_or("–");
         let shown = self.short_value.as_deref().unwrap_or(full);
@@ -65,7 +65,7 @@ impl KeyValueProps {
     }
 
     /// Renders the number of other keys below the value, if there are any and the circle has room.
-    pub fn view_other_keys(&self, layout: &StageLayout) -> Option<Html> {
+    pub(crate) fn view_other_keys(&self, layout: &StageLayout) -> Option<Html> {
         let radius = Some(layout.radius).filter(|it| *it >= MIN_THREE_LINE_RADIUS_PX)?;
         let mut text = match self.value.other_keys {
             0 => return None,
@@ -100,7 +100,7 @@ impl KeyValueProps {
 
     /// Returns the height of the chip's top above the member's centre, if the edge of the stage has pushed the chip
     /// into the crown's place.
-    pub fn chip_top_at_crown(&self, pos: &MemberPlace, layout: &StageLayout) -> Option<f64> {
+    pub(crate) fn chip_top_at_crown(&self, pos: &MemberPlace, layout: &StageLayout) -> Option<f64> {
         let (_, at, (width, height)) = self.chip(pos, layout)?;
         (at.x - width / 2.0 < 0.3 * layout.radius).then_some(height / 2.0 - at.y)
     }

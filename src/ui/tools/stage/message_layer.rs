@@ -18,21 +18,21 @@ use yew::prelude::*;
 const MIN_LABELLED_HEIGHT_PX: f64 = 195.0;
 
 #[derive(Default)]
-pub struct MessageLayer {
+pub(crate) struct MessageLayer {
     /// Whether the user prefers reduced motion, in which case messages stay near the midpoint of their path.
     reduced_motion: bool,
     labels: LabelSchedule,
 }
 
 impl MessageLayer {
-    pub fn new(reduced_motion: bool) -> MessageLayer {
+    pub(crate) fn new(reduced_motion: bool) -> MessageLayer {
         MessageLayer {
             reduced_motion,
             labels: LabelSchedule::default(),
         }
     }
 
-    pub fn refresh(&mut self, props: &StageProps, positions: &Positions) {
+    pub(crate) fn refresh(&mut self, props: &StageProps, positions: &Positions) {
         let labelled = props.frame.messages_in_flight.iter().filter_map(|flight| {
             let size = label_size(flight, positions)?;
             Some((
@@ -49,7 +49,7 @@ impl MessageLayer {
     }
 
     /// Renders the messages in flight. `meters` are the areas of the visible quorum meters.
-    pub fn view(&self, props: &StageProps, positions: &Positions, meters: &[Rect]) -> Html {
+    pub(crate) fn view(&self, props: &StageProps, positions: &Positions, meters: &[Rect]) -> Html {
         // Messages that moved aside for a brief automatic pause would seem to jitter.
         let resting_at = props
             .paused_at
@@ -210,7 +210,11 @@ fn message_props(
 
 /// Renders a cross for each lost message. Its label is omitted if it would overlap another item in the diagram or one
 /// of `meters`, the bounding boxes of the vote and acknowledgement counters.
-pub fn view_lost_messages(props: &StageProps, positions: &Positions, meters: Vec<Rect>) -> Html {
+pub(crate) fn view_lost_messages(
+    props: &StageProps,
+    positions: &Positions,
+    meters: Vec<Rect>,
+) -> Html {
     if props.frame.lost_messages.is_empty() {
         return Html::default();
     }

@@ -16,7 +16,7 @@ use yew::prelude::*;
 
 /// Props of a message in flight, drawn as a solid card (request), a hollow pill (reply) or a dot (no label).
 #[derive(PartialEq)]
-pub struct MessageProps {
+pub(crate) struct MessageProps {
     pub message: Shared<InFlightMessageView>,
     pub path: MessagePath,
     pub is_selected: bool,
@@ -118,7 +118,7 @@ impl Memo for MessageProps {
 
 /// Props of the labelled cross that marks where a message was lost.
 #[derive(PartialEq)]
-pub struct LostMessageProps {
+pub(crate) struct LostMessageProps {
     pub loss: Shared<LostMessageView>,
     pub position: Point,
     /// The side of the cross on which the label is drawn, or `None` if it fits on neither.
@@ -128,7 +128,7 @@ pub struct LostMessageProps {
 impl LostMessageProps {
     /// Returns the marker for a lost message: the position of its cross, the width of its label, and the label's
     /// preferred side (left or right, towards the sender).
-    pub fn marker_placement(loss: &LostMessageView, path: &MessagePath) -> StageMarker {
+    pub(crate) fn marker_placement(loss: &LostMessageView, path: &MessagePath) -> StageMarker {
         let fraction =
             flight_fraction(path.sent_at.0, path.arrives_at.0, loss.at.0).min(path.max_progress);
         StageMarker {

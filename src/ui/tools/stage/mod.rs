@@ -47,9 +47,9 @@ use quorum_view::stage::side_letters::side_letters;
 use yew::prelude::*;
 
 #[derive(Clone, PartialEq, Debug)]
-pub enum Message {
+pub(crate) enum Message {
     /// Selects the next in-flight message, in the order of sending.
-    SelectNextMessage,
+    SelectNextInFlight,
     /// Selects the next link of the selected member.
     SelectNextLink,
     /// Replaces any partition with one between these two sides.
@@ -71,7 +71,7 @@ pub enum Message {
 }
 
 #[derive(Default)]
-pub struct State;
+pub(crate) struct State;
 
 impl Tool for State {
     type Message = Message;
@@ -80,7 +80,7 @@ impl Tool for State {
     fn update(&mut self, message: Message, player: &mut Player) {
         let mut next = None;
         match message {
-            Message::SelectNextMessage => next = shortcuts::next_message(player),
+            Message::SelectNextInFlight => next = shortcuts::next_message(player),
             Message::SelectNextLink => next = shortcuts::next_link(player),
             Message::Split(_, smaller) if smaller.is_empty() => {
                 player.set_error(&ActionError::OneSided, ViewId::Stage)
@@ -112,7 +112,7 @@ impl Tool for State {
 }
 
 #[derive(Properties, PartialEq)]
-pub struct StageProps {
+pub(crate) struct StageProps {
     pub frame: SharedFrame,
     pub kubernetes: Option<Shared<KubernetesView>>,
     /// The most recently selected member, even if the current selection isn't a member.
@@ -246,7 +246,7 @@ pub(crate) fn view_variant(player: &Player, policy: &Policy) -> Html {
 }
 
 /// Renders the stage as a still image of the given size, without animation or selection.
-pub fn view_static(player: &Player, size: (f64, f64)) -> Html {
+pub(crate) fn view_static(player: &Player, size: (f64, f64)) -> Html {
     view_static_step(player, size, false)
 }
 

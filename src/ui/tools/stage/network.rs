@@ -18,7 +18,7 @@ use yew::prelude::*;
 const MAX_LABELLED_LINKS: usize = 8;
 
 #[derive(PartialEq)]
-pub struct LinksProps {
+pub(crate) struct LinksProps {
     pub positions: Shared<Positions>,
     pub selected: Option<CommandTarget>,
     pub highlights: Shared<Highlights>,
@@ -81,7 +81,7 @@ impl Memo for LinksProps {
     }
 }
 
-pub fn view_line(class: &'static str, from: Point, to: Point) -> Html {
+pub(crate) fn view_line(class: &'static str, from: Point, to: Point) -> Html {
     html! {
         <line {class} x1={format_coord(from.x)} y1={format_coord(from.y)} x2={format_coord(to.x)} y2={format_coord(to.y)} />
     }
@@ -215,7 +215,7 @@ fn partition_line_path(cut: &Cut, positions: &Positions) -> AttrValue {
 
 /// Renders the partition lines. With `on_grab`, each line can be dragged, or clicked to heal it, and `on_grab` receives
 /// the line's index on `pointerdown`. Without it, the lines are read-only.
-pub fn view_partition_lines(
+pub(crate) fn view_partition_lines(
     positions: &Positions,
     names: &Names,
     on_grab: Option<&Callback<(usize, PointerEvent)>>,

@@ -10,7 +10,7 @@ use quorum_view::stage::partition_lines::polyline;
 use yew::prelude::*;
 
 /// The members of each side, and the sides' letters.
-pub type LetteredSides<'a> = (&'a [Vec<NodeId>], Vec<String>);
+pub(crate) type LetteredSides<'a> = (&'a [Vec<NodeId>], Vec<String>);
 
 fn zip_with_areas<'a>(
     positions: &'a Positions,
@@ -24,7 +24,7 @@ fn leaderless_class(side: &PartitionSide) -> Option<&'static str> {
 }
 
 /// Renders the background tint of each side of a partition, coloured by whether the side has a quorum.
-pub fn view_tints(positions: &Positions, sides: &[PartitionSide]) -> Html {
+pub(crate) fn view_tints(positions: &Positions, sides: &[PartitionSide]) -> Html {
     let tints = zip_with_areas(positions, sides).map(|(side, region)| {
         let polygons = region.polygons.iter();
         let d: String = polygons.map(|points| polyline(points) + "Z").collect();
@@ -34,13 +34,13 @@ pub fn view_tints(positions: &Positions, sides: &[PartitionSide]) -> Html {
 }
 
 /// Returns the letter of a member's side, as in the partition's announcement, or `None` if there is no partition.
-pub fn letter_of((ordered_sides, letters): &LetteredSides, id: NodeId) -> Option<String> {
+pub(crate) fn letter_of((ordered_sides, letters): &LetteredSides, id: NodeId) -> Option<String> {
     let index = ordered_sides.iter().position(|side| side.contains(&id))?;
     (ordered_sides.len() > 1).then(|| letters[index].clone())
 }
 
 /// Renders a side's letter in a square of `size` pixels.
-pub fn view_letter(letter: &str, (at, size): (Point, f64)) -> Html {
+pub(crate) fn view_letter(letter: &str, (at, size): (Point, f64)) -> Html {
     html! {
         <g class="side-letter" transform={svg_translate(at)}>
             {view_centred_rect((size, size), 3.0)}
@@ -49,7 +49,7 @@ pub fn view_letter(letter: &str, (at, size): (Point, f64)) -> Html {
     }
 }
 
-pub fn view_labels(
+pub(crate) fn view_labels(
     positions: &Positions,
     sides: &[PartitionSide],
     ordered_sides: &LetteredSides,

@@ -16,16 +16,16 @@ use std::rc::Rc;
 
 /// The point at which a message is dropped on a cut link, as a fraction of the link's length. If a partition line
 /// crosses the link, the crossing point is used instead.
-pub const DEFAULT_CUT_FRACTION: f64 = 0.5;
+pub(crate) const DEFAULT_CUT_FRACTION: f64 = 0.5;
 
 /// The minimum radius at which a member's circle fits two lines of text, in pixels.
-pub const MIN_TWO_LINE_RADIUS_PX: f64 = 18.0;
+pub(crate) const MIN_TWO_LINE_RADIUS_PX: f64 = 18.0;
 
 /// The pixel width and height of the caption that names the etcd key whose value each member shows.
-pub const CAPTION_SIZE: (f64, f64) = (76.0, 18.0);
+pub(crate) const CAPTION_SIZE: (f64, f64) = (76.0, 18.0);
 
 /// The complete layout of the stage: the cached [`BaseLayout`] plus the positions of the clients.
-pub struct Positions {
+pub(crate) struct Positions {
     base: Rc<BaseLayout>,
     partition_groups: Shared<Vec<Vec<NodeId>>>,
     pub faulty_links: Shared<Vec<LinkView>>,
@@ -68,7 +68,11 @@ fn client_endpoints(props: &StageProps) -> impl Iterator<Item = (Address, NodeId
 
 impl Positions {
     /// Computes the stage's layout, reusing the [`BaseLayout`] of `previous` if its inputs are unchanged.
-    pub fn new(inputs: LayoutInputs, props: &StageProps, previous: Option<&Positions>) -> Self {
+    pub(crate) fn new(
+        inputs: LayoutInputs,
+        props: &StageProps,
+        previous: Option<&Positions>,
+    ) -> Self {
         let base = match previous.filter(|previous| previous.inputs == inputs) {
             Some(previous) => previous.base.clone(),
             None => Rc::new(BaseLayout::new(inputs)),
@@ -117,19 +121,19 @@ impl Positions {
         }
     }
 
-    pub fn is_up_to_date(&self, inputs: &LayoutInputs, props: &StageProps) -> bool {
+    pub(crate) fn is_up_to_date(&self, inputs: &LayoutInputs, props: &StageProps) -> bool {
         self.inputs == *inputs
             && self.partition_groups == props.frame.partition_groups
             && self.faulty_links == props.frame.faulty_links
             && client_endpoints(props).eq(self.client_endpoints.iter().copied())
     }
 
-    pub fn partition_lines(&self) -> &[Cut] {
+    pub(crate) fn partition_lines(&self) -> &[Cut] {
         &self.partition_layout.cuts
     }
 
     /// Returns the centre of a member or client, and the radius at which its messages start and end.
-    pub fn centre_and_radius(&self, actor: Address) -> Option<(Point, f64)> {
+    pub(crate) fn centre_and_radius(&self, actor: Address) -> Option<(Point, f64)> {
         match actor {
             Address::Member(id) => Some((
                 self.member_layout.member(id)?.position,
@@ -145,7 +149,7 @@ impl Positions {
     }
 
     /// Returns the start and end points of a link, leaving space for a message card of size `card`.
-    pub fn link_segment(
+    pub(crate) fn link_segment(
         &self,
         from: Address,
         to: Address,
@@ -162,16 +166,16 @@ impl Positions {
     }
 
     /// Returns the height of the Kubernetes demo, which is drawn above y = 0. Returns 0 if the demo isn't shown.
-    pub fn kubernetes_height(&self) -> f64 {
+    pub(crate) fn kubernetes_height(&self) -> f64 {
         self.kubernetes.as_ref().map_or(0.0, |demo| demo.height)
     }
 
-    pub fn area_px2(&self) -> f64 {
+    pub(crate) fn area_px2(&self) -> f64 {
         self.member_layout.width * self.member_layout.height
     }
 
     /// Returns the path of a message from its sender to its receiver, with room for its label at both ends.
-    pub fn message_path(&self, flight: &InFlightMessageView) -> Option<MessagePath> {
+    pub(crate) fn message_path(&self, flight: &InFlightMessageView) -> Option<MessagePath> {
         let layout = &self.member_layout;
         let card = layout
             .member_metrics()
@@ -211,7 +215,7 @@ impl Positions {
     }
 
     /// Returns the link nearest to `point`, if it is less than `reach` pixels away.
-    pub fn link_at(&self, point: Point, hit_radius: f64) -> Option<CommandTarget> {
+    pub(crate) fn link_at(&self, point: Point, hit_radius: f64) -> Option<CommandTarget> {
         let members = &self.member_layout.members;
         let pairs = members.iter().enumerate().flat_map(|(i, a)| {
             let others = members[i + 1..].iter();
@@ -240,7 +244,7 @@ impl Positions {
     }
 
     /// Returns the centre and radius of a selectable item, or `None` if it has no position on the stage.
-    pub fn selection_anchor_circle(
+    pub(crate) fn selection_anchor_circle(
         &self,
         target: CommandTarget,
         flights: &[Shared<InFlightMessageView>],

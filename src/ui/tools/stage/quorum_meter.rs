@@ -21,10 +21,10 @@ const MAX_NAME_CHARS: usize = 7;
 /// The quorum meter (vote or acknowledgement counter) for each side of a partition, or for the whole diagram if there
 /// is no partition. The `bool` is whether the meter is visible; a hidden meter is kept so that it can fade out.
 #[derive(Default)]
-pub struct MetersByPartitionSide(Vec<Option<(QuorumMeter, bool)>>);
+pub(crate) struct MetersByPartitionSide(Vec<Option<(QuorumMeter, bool)>>);
 
 impl MetersByPartitionSide {
-    pub fn refresh(&mut self, meters: &[QuorumMeter], partition: &PartitionLayout) {
+    pub(crate) fn refresh(&mut self, meters: &[QuorumMeter], partition: &PartitionLayout) {
         let regions = partition.side_areas.len();
         if self.0.len() != regions {
             self.0 = vec![None; regions];
@@ -38,14 +38,14 @@ impl MetersByPartitionSide {
     }
 
     /// Returns `(index of the partition side, meter, whether it is visible)` for each quorum meter.
-    pub fn iter(&self) -> impl Iterator<Item = (usize, &QuorumMeter, bool)> {
+    pub(crate) fn iter(&self) -> impl Iterator<Item = (usize, &QuorumMeter, bool)> {
         let all = self.0.iter().enumerate();
         all.filter_map(|(region, slot)| slot.as_ref().map(|(meter, shown)| (region, meter, *shown)))
     }
 }
 
 #[derive(PartialEq)]
-pub struct QuorumMeterProps {
+pub(crate) struct QuorumMeterProps {
     pub meter: QuorumMeter,
     pub is_shown: bool,
     pub position: Point,

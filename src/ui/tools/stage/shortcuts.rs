@@ -7,7 +7,7 @@ use quorum_sim::FlightId;
 use quorum_view::commands::CommandTarget;
 
 /// Returns the in-flight message sent after the selected message, wrapping around to the first.
-pub fn next_message(player: &Player) -> Option<CommandTarget> {
+pub(crate) fn next_message(player: &Player) -> Option<CommandTarget> {
     let now = player.session.now();
     let flights = player.frame().messages_in_flight.iter();
     let sent = flights.filter(|flight| flight.sent <= now);
@@ -21,7 +21,7 @@ pub fn next_message(player: &Player) -> Option<CommandTarget> {
 }
 
 /// Returns the selected member's next link, cycling through its links to other members and then to its clients.
-pub fn next_link(player: &Player) -> Option<CommandTarget> {
+pub(crate) fn next_link(player: &Player) -> Option<CommandTarget> {
     let (frame, source) = (player.frame(), Address::Member(player.selected_member()));
     let members = frame.member_ids.iter().map(|id| Address::Member(*id));
     let clients = frame.clients.iter();

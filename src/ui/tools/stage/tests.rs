@@ -136,7 +136,7 @@ fn shortcuts_toggle_crash_pause_and_isolation() {
 #[test]
 fn shortcut_cycles_through_messages_in_flight() {
     let mut stage = new_fixture(3);
-    let effects = stage.send(Message::SelectNextMessage);
+    let effects = stage.send(Message::SelectNextInFlight);
     assert!(effects.is_empty(), "no message is in flight yet");
     while stage.player.frame().messages_in_flight.len() < 2 {
         stage.player.session.advance(1_000);
@@ -144,7 +144,7 @@ fn shortcut_cycles_through_messages_in_flight() {
     }
     let mut seen = Vec::new();
     for _ in 0..=stage.player.frame().messages_in_flight.len() {
-        stage.send(Message::SelectNextMessage);
+        stage.send(Message::SelectNextInFlight);
         assert!(stage.player.selected_message().is_some());
         seen.push(stage.player.selection().target);
     }

@@ -5,7 +5,7 @@ mod page;
 mod playback_dialog;
 mod table;
 
-pub use page::view;
+pub(crate) use page::view;
 
 use crate::ui::browser::read_text_file;
 use crate::ui::player::{Effect, Player, Tool, dispatcher};
@@ -16,7 +16,7 @@ use quorum_words::tr;
 use web_sys::File;
 
 #[derive(Clone, PartialEq, Debug)]
-pub enum Message {
+pub(crate) enum Message {
     /// Sets the pasted or typed text that contains the submission links.
     SetInput(String),
     /// Grades the next few submissions by replaying their simulation runs.
@@ -33,14 +33,14 @@ pub enum Message {
 
 /// The indices that identify a cell in the grade tables.
 #[derive(Clone, Copy, PartialEq, Debug)]
-pub struct CellPosition {
+pub(crate) struct CellPosition {
     table_index: usize,
     row: usize,
     column: usize,
 }
 
 #[derive(Default)]
-pub struct State {
+pub(crate) struct State {
     input: String,
     gradebook: Gradebook,
     tables: Vec<GradeTable>,
@@ -52,7 +52,7 @@ pub struct State {
     is_playback_open: bool,
 }
 
-pub fn read_files(files: &[File]) {
+pub(crate) fn read_files(files: &[File]) {
     for file in files {
         let on_load = dispatcher().reform(Message::FileRead);
         read_text_file(file, MAX_TEXT, tr!("proofs.too-long"), on_load);

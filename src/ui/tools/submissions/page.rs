@@ -7,7 +7,7 @@ use crate::ui::components::{file_button, on_input};
 use quorum_words::tr;
 use yew::prelude::*;
 
-pub fn view(state: &State) -> Html {
+pub(crate) fn view(state: &State) -> Html {
     let is_empty = state.tables.is_empty();
     let tables = state.tables.iter().enumerate().map(|(index, table)| {
         let copied = state

@@ -10,7 +10,7 @@ use quorum_homework_view::{GradeTable, TaskGrade};
 use quorum_words::{language, tr};
 use yew::prelude::*;
 
-pub fn view_playback(tables: &[GradeTable], position: CellPosition) -> Option<Html> {
+pub(crate) fn view_playback(tables: &[GradeTable], position: CellPosition) -> Option<Html> {
     let table = tables.get(position.table_index)?;
     let row = table.rows.get(position.row)?;
     let column = table.columns.get(position.column)?;

@@ -11,7 +11,7 @@ use yew::prelude::*;
 
 /// Renders the grade table at index `number`. `copied` is whether copying it to the clipboard succeeded, if tried.
 /// `played` is the cell whose run was last played back; its button regains the focus.
-pub fn view_table(
+pub(crate) fn view_table(
     number: usize,
     table: &GradeTable,
     copied: Option<bool>,

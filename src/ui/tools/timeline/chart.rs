@@ -20,7 +20,7 @@ const MAX_BRANCHES_SHOWN: usize = 4;
 const MAX_NAME_CHARS: usize = 7;
 
 #[derive(Properties, PartialEq)]
-pub struct TimelineChartProps {
+pub(crate) struct TimelineChartProps {
     pub timeline: Shared<TimelineView>,
     pub names: Shared<Names>,
     /// The plotted points of the failed request attempts that a client retried.
@@ -45,7 +45,7 @@ pub struct TimelineChartProps {
 }
 
 #[function_component]
-pub fn TimelineChart(props: &TimelineChartProps) -> Html {
+pub(crate) fn TimelineChart(props: &TimelineChartProps) -> Html {
     let area = use_gestures(&dispatcher().reform(Message::Gesture));
     let timeline = &*props.timeline;
     let (window, width) = (timeline.window, timeline.width);

@@ -7,7 +7,7 @@ use crate::ui::scheduler::{MotionKind, view_animated};
 use quorum_words::{key, tr};
 use yew::prelude::*;
 
-pub fn view_clock(player: &Player, branches_open: bool) -> Html {
+pub(crate) fn view_clock(player: &Player, branches_open: bool) -> Html {
     let branches = match player.session.branches().count() {
         1 => tr!("time.branches").to_owned(),
         count => format!("{} ({count})", tr!("time.branches")),

@@ -22,7 +22,7 @@ const STEP_FILTERS: [(Option<StepFilter>, Key); 7] = [
 const UNDO_ICON: &str = "M5.5 1 1.5 5l4 4V6.2c3.5 0 5.6 1 7 4.3.3-4-1.9-6.9-7-7z";
 const REDO_ICON: &str = "M8.5 1l4 4-4 4V6.2c-3.5 0-5.6 1-7 4.3-.3-4 1.9-6.9 7-7z";
 
-pub fn view_history_controls(state: &State) -> Html {
+pub(crate) fn view_history_controls(state: &State) -> Html {
     memo(HistoryControlsProps(state.step_filter))
 }
 

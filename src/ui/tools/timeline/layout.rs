@@ -8,14 +8,14 @@ const COMPACT_MARKS_HEIGHT_PX: u32 = 40;
 /// The chart height below which the timeline uses the compact layout.
 const COMPACT_BELOW_PX: u32 = 120;
 /// The minimum height of a member's lane, unless the lanes would then take more than half of the chart. It fits a name.
-pub const MIN_LANE_HEIGHT_PX: u32 = 10;
+pub(crate) const MIN_LANE_HEIGHT_PX: u32 = 10;
 /// The space above the request marks, reserved for outage labels.
 const OUTAGE_LABEL_HEIGHT_PX: u32 = 20;
 /// The margin between the latency plot and the member lanes below it. The compact layout also has it above the plot.
 const VERTICAL_GAP_PX: u32 = 6;
 
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-pub struct VerticalLayout {
+pub(crate) struct VerticalLayout {
     /// The y coordinates of the highest and lowest latency, or `None` if the chart has no request marks.
     pub marks_y_range: Option<(u32, u32)>,
     /// The y coordinates of the top and bottom of the lane area.
@@ -24,7 +24,7 @@ pub struct VerticalLayout {
 
 impl VerticalLayout {
     /// Computes the layout of a timeline chart that is `height` pixels tall.
-    pub fn new(height: u32, timeline: &TimelineView) -> VerticalLayout {
+    pub(crate) fn new(height: u32, timeline: &TimelineView) -> VerticalLayout {
         if !timeline.has_request_marks {
             return VerticalLayout {
                 marks_y_range: None,
@@ -45,7 +45,7 @@ impl VerticalLayout {
     }
 
     /// Returns the top and the height of one of `count` lanes, in pixels.
-    pub fn lane(&self, index: usize, count: usize) -> (u32, u32) {
+    pub(crate) fn lane(&self, index: usize, count: usize) -> (u32, u32) {
         let (top, bottom) = self.lanes_y_range;
         // With one or two lanes, keep the height that three would have.
         let edge = |index: usize| top + (bottom - top) * index as u32 / count.max(3) as u32;
@@ -53,19 +53,19 @@ impl VerticalLayout {
     }
 
     /// Returns whether the chart is so short that its request marks get only a narrow strip.
-    pub fn is_compact(&self) -> bool {
+    pub(crate) fn is_compact(&self) -> bool {
         self.marks_y_range.is_some() && self.lanes_y_range.1 < COMPACT_BELOW_PX
     }
 
     /// Returns the y coordinate of a request mark in the given latency bucket.
-    pub fn latency_to_y(&self, height: LatencyBucket) -> u32 {
+    pub(crate) fn latency_to_y(&self, height: LatencyBucket) -> u32 {
         let (top, bottom) = self.marks_y_range.unwrap_or_default();
         bottom - (bottom - top) * u32::from(height.0) / u32::from(LatencyBucket::MAX.0)
     }
 
     /// Converts a pointer position and hit radius (`y` and `pixels`) to units of latency buckets, as
     /// `(bucket, radius)`. Returns `None` if `y` is below the latency plot, or the chart has no such plot.
-    pub fn y_to_latency(&self, y: f64, pixels: u32) -> Option<(i32, u32)> {
+    pub(crate) fn y_to_latency(&self, y: f64, pixels: u32) -> Option<(i32, u32)> {
         let (top, bottom) = self.marks_y_range?;
         let scale = f64::from(LatencyBucket::MAX.0) / f64::from(bottom.saturating_sub(top).max(1));
         // Round up below, because `latency_to_y` rounds down.

@@ -4,7 +4,7 @@ use crate::ui::components::chart::Gesture;
 use quorum_timeline::{BranchId, StepFilter};
 
 #[derive(Clone, PartialEq, Debug)]
-pub enum Message {
+pub(crate) enum Message {
     TogglePlay,
     Slower,
     Faster,
@@ -36,7 +36,7 @@ pub enum Message {
 impl Message {
     /// Returns whether the message requires `Permission::ControlPlayback`, which a site that embeds the app can
     /// withhold. Play/pause, resizing and ending a gesture are always allowed.
-    pub fn needs_time_permission(&self) -> bool {
+    pub(crate) fn needs_time_permission(&self) -> bool {
         use Gesture::{PointerCancel, PointerLeave, PointerUp, Resize};
         !matches!(
             self,

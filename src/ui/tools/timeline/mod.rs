@@ -14,10 +14,10 @@ mod svg;
 #[cfg(test)]
 mod tests;
 
-pub use clock::view_clock;
-pub use history_controls::view_history_controls;
-pub use message::Message;
-pub use state::State;
+pub(crate) use clock::view_clock;
+pub(crate) use history_controls::view_history_controls;
+pub(crate) use message::Message;
+pub(crate) use state::State;
 
 use crate::ui::player::Player;
 use chart::TimelineChart;
@@ -25,7 +25,7 @@ use quorum_sim::SimTime;
 use yew::prelude::*;
 
 /// Renders the timeline chart: write outages, requests, a lane per member, event markers and branches.
-pub fn view(state: &State, player: &Player) -> Html {
+pub(crate) fn view(state: &State, player: &Player) -> Html {
     // During playback, keep the ARIA values steady, or a screen reader would never stop announcing them.
     let aria_times = if player.playback.is_playing {
         (SimTime::ZERO, state.timeline.window.to())

@@ -67,7 +67,7 @@ fn marks_with_symbols(
 }
 
 /// Renders the marks of all requests, as one SVG path per symbol.
-pub fn view_marks(
+pub(crate) fn view_marks(
     timeline: &TimelineView,
     retried: &[RequestMark],
     layout: VerticalLayout,
@@ -88,7 +88,7 @@ pub fn view_marks(
 }
 
 /// Renders the legend for the request symbols that occur in the visible time range.
-pub fn view_legend(timeline: &TimelineView, retried: &[RequestMark]) -> Html {
+pub(crate) fn view_legend(timeline: &TimelineView, retried: &[RequestMark]) -> Html {
     let is_visible = |symbol| marks_with_symbols(timeline, retried).any(|(_, s)| s == symbol);
     let visible = LEGEND_ENTRIES.into_iter().filter(|(s, ..)| is_visible(*s));
     let names = visible.map(|(symbol, class, name)| {
@@ -107,7 +107,7 @@ pub fn view_legend(timeline: &TimelineView, retried: &[RequestMark]) -> Html {
 }
 
 /// Renders the labels of the logarithmic latency axis, from 10 ms to 10 s.
-pub fn view_latency_axis(layout: VerticalLayout) -> Html {
+pub(crate) fn view_latency_axis(layout: VerticalLayout) -> Html {
     let labels = [
         ("10 s", 10_000_000),
         ("1 s", 1_000_000),
@@ -122,7 +122,7 @@ pub fn view_latency_axis(layout: VerticalLayout) -> Html {
 }
 
 /// Returns the SVG path data for the latency axis's horizontal grid lines.
-pub fn grid_lines_path(layout: VerticalLayout, width: u32) -> String {
+pub(crate) fn grid_lines_path(layout: VerticalLayout, width: u32) -> String {
     let heights = [10_000_000, 1_000_000, 100_000, 10_000]
         .map(|us| layout.latency_to_y(LatencyBucket::from_micros(us)));
     heights.map(|y| format!("M0 {y}h{width}")).concat()

@@ -21,7 +21,7 @@ const HIT_RADIUS_PX: u32 = 5;
 const REDRAW_INTERVAL_US: u64 = 100_000;
 
 #[derive(Default)]
-pub struct State {
+pub(crate) struct State {
     pub timeline: Shared<TimelineView>,
     /// The plotted points of the failed request attempts that a client retried.
     pub retried_marks: Shared<Vec<RequestMark>>,
@@ -155,7 +155,7 @@ impl Tool for State {
 
 impl State {
     /// Updates the chart. Unlike the messages, which also come from keys, only the workbench's chunk needs this.
-    pub fn refresh_chart(&mut self, player: &Player) {
+    pub(crate) fn refresh_chart(&mut self, player: &Player) {
         let (scene, full) = (player.scene(), player.scene().full_window());
         let position = scene.position();
         if position != self.last_playhead {
@@ -213,7 +213,7 @@ impl State {
     }
 
     /// Returns the time range that the timeline shows: the zoomed range, or else the entire run.
-    pub fn window(&self, player: &Player) -> Window {
+    pub(crate) fn window(&self, player: &Player) -> Window {
         let zoomed = self.viewport.zoom_window;
         zoomed.unwrap_or_else(|| player.scene().full_window())
     }

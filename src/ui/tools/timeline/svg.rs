@@ -11,7 +11,7 @@ use std::fmt::Write;
 use yew::prelude::*;
 
 #[derive(PartialEq)]
-pub struct TimelineSvgProps {
+pub(crate) struct TimelineSvgProps {
     pub timeline: Shared<TimelineView>,
     /// The marks of failed request attempts that the client retried.
     pub retried_marks: Shared<Vec<RequestMark>>,

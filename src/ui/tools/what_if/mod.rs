@@ -11,14 +11,14 @@ use quorum_view::commands::CommandTarget;
 use quorum_words::tr;
 use quorum_workbench::what_if::{MAX_SEEDS, ViolationMoment, WhatIf};
 use quorum_workbench::worker_tasks;
-pub use side_by_side::view_side_by_side;
+pub(crate) use side_by_side::view_side_by_side;
 use yew::Html;
 
 /// The number of simulation steps to run on the main thread before yielding to the browser.
 const STEPS_PER_SLICE: u64 = 4_000;
 
 #[derive(Clone, PartialEq, Eq, Debug)]
-pub enum Message {
+pub(crate) enum Message {
     /// Starts a what-if comparison. The string encodes the changed settings, as in the URL's `compare` parameter.
     OpenEncoded(String),
     /// Simulates the next slice of steps, or polls the Web Workers for results.
@@ -42,7 +42,7 @@ pub enum Message {
 }
 
 #[derive(Default)]
-pub struct State {
+pub(crate) struct State {
     comparison: Option<Box<WhatIf>>,
     /// The error that prevented the comparison from starting.
     error: Option<String>,
@@ -166,12 +166,12 @@ impl State {
         what_if.is_some_and(WhatIf::is_first_seed_done)
     }
 
-    pub fn variant_player(&self) -> Option<&Player> {
+    pub(crate) fn variant_player(&self) -> Option<&Player> {
         self.variant_player.as_deref()
     }
 
     /// Starts comparing the current run with a variant that uses `options` and `seed`.
-    pub fn start_comparison(&mut self, options: &WorldOptions, seed: u64, player: &Player) {
+    pub(crate) fn start_comparison(&mut self, options: &WorldOptions, seed: u64, player: &Player) {
         self.reset_comparison(WhatIf::new(&player.session, options, seed), player);
         self.variant_player = None;
     }

@@ -10,7 +10,7 @@ use quorum_workbench::what_if::{
 };
 use yew::prelude::*;
 
-pub fn view(state: &State) -> Html {
+pub(crate) fn view(state: &State) -> Html {
     let what_if = state.comparison.as_ref();
     let report = what_if.map(|what_if| what_if.report()).unwrap_or_default();
     let is_running = state.is_comparing();

@@ -7,7 +7,7 @@ use yew::prelude::*;
 
 /// Renders two cluster diagrams side by side: the original run (`baseline`) and its rerun with changed settings
 /// (`variant`). The rerun's diagram ignores user input. `other` is the rerun's `Player`, which supplies its caption.
-pub fn view_side_by_side(baseline: Html, variant: Html, other: &Player) -> Html {
+pub(crate) fn view_side_by_side(baseline: Html, variant: Html, other: &Player) -> Html {
     html! {
         <div class="both" data-testid="both">
             <figure>{baseline}<figcaption><b>{tr!("what-if.here")}</b></figcaption></figure>

@@ -9,7 +9,7 @@ use crate::log_event::{LogEvent, Record};
 use crate::stamp::{SECOND, Timestamp};
 
 /// Withdraws the contradicted claims in `found`. Returns a line that contradicts one of them.
-pub fn withdraw_contradicted(
+pub(crate) fn withdraw_contradicted(
     evidence: &IndexedLogs<'_>,
     found: &mut Vec<Finding>,
 ) -> Option<LineRef> {

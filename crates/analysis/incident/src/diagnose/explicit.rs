@@ -7,7 +7,7 @@ use crate::finding::{Finding, FindingKind, SnapshotCatchUp};
 use crate::log_event::{LogEvent, Record, Symptom};
 use crate::stamp::SECOND;
 
-pub fn find_logged(evidence: &IndexedLogs<'_>) -> Vec<Finding> {
+pub(crate) fn find_logged(evidence: &IndexedLogs<'_>) -> Vec<Finding> {
     use Symptom::{PeerUnreachable, Slow, SlowReads};
     let is_explicit = |symptom| !matches!(symptom, PeerUnreachable | Slow | SlowReads);
     let episodes = evidence.merged_episodes(is_explicit).into_iter();
@@ -22,7 +22,7 @@ pub fn find_logged(evidence: &IndexedLogs<'_>) -> Vec<Finding> {
 }
 
 /// Returns a finding for each start with `--force-new-cluster`: see [`FindingKind::ClusterStarted`].
-pub fn find_forced_new_clusters(evidence: &IndexedLogs<'_>) -> Vec<Finding> {
+pub(crate) fn find_forced_new_clusters(evidence: &IndexedLogs<'_>) -> Vec<Finding> {
     let mut found = Vec::new();
     for (member, processes) in evidence.processes.iter().enumerate() {
         for process in processes {

@@ -9,7 +9,7 @@ use crate::log_event::{LogEvent, Record, Symptom};
 use crate::stamp::{SECOND, Timestamp};
 
 /// Attaches each leader change to the finding in `found` that explains it, or adds a new finding if none does.
-pub fn attach_causes(evidence: &IndexedLogs<'_>, found: &mut Vec<Finding>) {
+pub(crate) fn attach_causes(evidence: &IndexedLogs<'_>, found: &mut Vec<Finding>) {
     let downtime = &DowntimeTable::new(evidence, found, 0);
     for (index, old) in evidence.leaderships.iter().enumerate() {
         let loss = LeaderLoss {

@@ -24,7 +24,7 @@ use quorum_base::SharedSort;
 use quorum_loss::{find_quorum_losses, infer_leaderless};
 
 /// Returns all findings, most severe first, and a line that contradicts an outage which other lines suggest.
-pub fn collect_findings(evidence: &IndexedLogs<'_>) -> (Vec<Finding>, Option<LineRef>) {
+pub(crate) fn collect_findings(evidence: &IndexedLogs<'_>) -> (Vec<Finding>, Option<LineRef>) {
     type InferenceRule = fn(&IndexedLogs<'_>, &[Finding], &Episode<'_>) -> Option<Finding>;
     let apply = |rule: InferenceRule, symptom: Symptom, found: &[Finding]| -> Vec<Finding> {
         let episodes = evidence.merged_episodes(|other| other == symptom);

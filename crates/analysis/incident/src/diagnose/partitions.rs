@@ -7,7 +7,7 @@ use crate::log_event::{LogEvent, PeerError, Record, SlowOp, Symptom};
 use crate::stamp::{SECOND, Timestamp};
 
 /// Returns one finding for each group of members that was partitioned at the same time. `ended` lists process exits.
-pub fn find_partitions(evidence: &IndexedLogs<'_>, ended: &[Finding]) -> Vec<Finding> {
+pub(crate) fn find_partitions(evidence: &IndexedLogs<'_>, ended: &[Finding]) -> Vec<Finding> {
     let mut groups: Vec<Vec<&Episode<'_>>> = Vec::new();
     for episode in evidence.episodes_of(Symptom::Leaderless) {
         let has_noticed =
@@ -244,7 +244,7 @@ fn failed_dials<'a>(
 
 /// Diagnoses why a member campaigned while its peers had a leader, for example a partition. `votes` is the period in
 /// which they ignored its vote requests. Returns `None` if the member's own log or `found` already explains this.
-pub fn infer_from_ignored_votes(
+pub(crate) fn infer_from_ignored_votes(
     evidence: &IndexedLogs<'_>,
     found: &[Finding],
     votes: &Episode<'_>,

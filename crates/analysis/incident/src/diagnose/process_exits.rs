@@ -10,7 +10,7 @@ use crate::log_format::Level;
 use crate::processes::ProcessLog;
 use crate::stamp::SECOND;
 
-pub fn find_exits(evidence: &IndexedLogs<'_>) -> Vec<Finding> {
+pub(crate) fn find_exits(evidence: &IndexedLogs<'_>) -> Vec<Finding> {
     let mut found: Vec<Finding> = Vec::new();
     for (member, processes) in evidence.processes.iter().enumerate() {
         for (index, process) in processes.iter().enumerate() {

@@ -11,12 +11,16 @@ use std::ops::Range;
 
 /// The intervals in which members certainly acknowledged no writes. Each list entry is
 /// `(member index, interval, log line that proves it)`.
-pub struct DowntimeTable<'a>(&'a IndexedLogs<'a>, Vec<(usize, Range<Timestamp>, LineRef)>);
+pub(crate) struct DowntimeTable<'a>(&'a IndexedLogs<'a>, Vec<(usize, Range<Timestamp>, LineRef)>);
 
 impl<'a> DowntimeTable<'a> {
     /// Collects the downtime of all members. A leaderless period counts only if it is longer than `min_us`, or if
     /// its first elections got no response.
-    pub fn new(evidence: &'a IndexedLogs<'a>, found: &[Finding], min_us: i64) -> DowntimeTable<'a> {
+    pub(crate) fn new(
+        evidence: &'a IndexedLogs<'a>,
+        found: &[Finding],
+        min_us: i64,
+    ) -> DowntimeTable<'a> {
         let mut spans = Vec::new();
         for cause in found.iter().filter(|f| f.kind != FindingKind::Removed) {
             // A refused connection means that the process isn't running.
@@ -53,7 +57,7 @@ impl<'a> DowntimeTable<'a> {
     }
 
     /// Returns whether too many members were down or leaderless at time `at` for the cluster to commit writes.
-    pub fn lacks_quorum(&self, at: Timestamp) -> bool {
+    pub(crate) fn lacks_quorum(&self, at: Timestamp) -> bool {
         self.0
             .lacks_quorum_without(&self.absent_members_at(at).0, at)
     }
@@ -82,7 +86,7 @@ fn observed_until(
     end.filter(|end| evidence.to - end > LOG_REPEAT_US)
 }
 
-pub fn find_quorum_losses(evidence: &IndexedLogs<'_>, found: &[Finding]) -> Vec<Finding> {
+pub(crate) fn find_quorum_losses(evidence: &IndexedLogs<'_>, found: &[Finding]) -> Vec<Finding> {
     // A quorum may need several rounds to elect a leader.
     let downtime = DowntimeTable::new(evidence, found, 8 * evidence.election_timeout_us);
     let times = downtime.1.iter().map(|(_, time, _)| [time.start, time.end]);
@@ -139,7 +143,7 @@ pub fn find_quorum_losses(evidence: &IndexedLogs<'_>, found: &[Finding]) -> Vec<
 }
 
 /// Returns a finding for a period in which a member had no leader, unless a finding in `found` already covers it.
-pub fn infer_leaderless(
+pub(crate) fn infer_leaderless(
     evidence: &IndexedLogs<'_>,
     found: &[Finding],
     episode: &Episode<'_>,

@@ -7,7 +7,7 @@ use crate::log_event::{LogEvent, Record, SlowOp, Symptom};
 use crate::stamp::SECOND;
 
 /// Returns a finding for each period in which a member logged slow operations, unless they are harmless.
-pub fn find_slowdowns(evidence: &IndexedLogs<'_>) -> Vec<Finding> {
+pub(crate) fn find_slowdowns(evidence: &IndexedLogs<'_>) -> Vec<Finding> {
     let episodes = [Symptom::Slow, Symptom::SlowReads].map(|symptom| evidence.episodes_of(symptom));
     let found = |episode| to_finding(evidence, episode);
     episodes.into_iter().flatten().filter_map(found).collect()

@@ -13,7 +13,7 @@ use crate::stamp::{SECOND, Timestamp};
 const MAX_ERROR_LOG_DELAY_US: i64 = 12 * SECOND;
 
 /// Returns findings for the connection failures that no finding in `found` explains.
-pub fn find_unreachable(evidence: &IndexedLogs<'_>, found: &[Finding]) -> Vec<Finding> {
+pub(crate) fn find_unreachable(evidence: &IndexedLogs<'_>, found: &[Finding]) -> Vec<Finding> {
     let mut findings: Vec<Finding> = Vec::new();
     for episode in evidence.merged_episodes(|symptom| symptom == Symptom::PeerUnreachable) {
         let Some(member) = episode.subject_member else {

@@ -58,7 +58,7 @@ fn line_timestamp(line: &str) -> Option<Timestamp> {
 }
 
 /// Returns an error message for each statement in the incident report that one of the log `lines` contradicts.
-pub fn contradicted_claims(incident: &Incident, lines: &[&str]) -> Vec<String> {
+pub(crate) fn contradicted_claims(incident: &Incident, lines: &[&str]) -> Vec<String> {
     let mut errors: Vec<String> = Vec::new();
     let mut deny = |claim: &str, refutes: &dyn Fn(&str) -> bool| {
         let line = lines.iter().find(|line| refutes(line));
@@ -125,7 +125,10 @@ pub fn contradicted_claims(incident: &Incident, lines: &[&str]) -> Vec<String> {
 
 /// Returns the actual write outages as (start, end): from each unplanned fault to the election that followed it, and
 /// from the moment the storage quota was exceeded. `elections` holds the times at which leaders were elected.
-pub fn true_outages(events: &[TruthEvent], elections: &[Timestamp]) -> Vec<(Timestamp, Timestamp)> {
+pub(crate) fn true_outages(
+    events: &[TruthEvent],
+    elections: &[Timestamp],
+) -> Vec<(Timestamp, Timestamp)> {
     let mut all: Vec<(Timestamp, Timestamp)> = Vec::new();
     for elected in elections.iter().skip(1) {
         let is_cause = |event: &&TruthEvent| {
@@ -147,7 +150,10 @@ pub fn true_outages(events: &[TruthEvent], elections: &[Timestamp]) -> Vec<(Time
 }
 
 /// Returns an error message for each false claim about write availability. `real` is the result of [`true_outages`].
-pub fn false_outage_claims(incident: &Incident, real: &[(Timestamp, Timestamp)]) -> Vec<String> {
+pub(crate) fn false_outage_claims(
+    incident: &Incident,
+    real: &[(Timestamp, Timestamp)],
+) -> Vec<String> {
     // Old etcd versions log with one-second resolution.
     const TOLERANCE_US: i64 = SECOND;
     let (outages, summary) = (

@@ -2,18 +2,18 @@
 
 mod claims;
 
-pub use claims::{contradicted_claims, false_outage_claims, true_outages};
+pub(crate) use claims::{contradicted_claims, false_outage_claims, true_outages};
 
 use quorum_incident::{Incident, Reader, stamp, ticket};
 use serde_json::Value;
 use std::fs;
 use std::path::{Path, PathBuf};
 
-pub fn incidents_dir() -> PathBuf {
+pub(crate) fn incidents_dir() -> PathBuf {
     Path::new(env!("CARGO_MANIFEST_DIR")).join("tests/incidents")
 }
 
-pub fn incident_names() -> Vec<String> {
+pub(crate) fn incident_names() -> Vec<String> {
     let entries = fs::read_dir(incidents_dir()).expect("tests/incidents should exist");
     let folders = entries.flatten().filter(|entry| entry.path().is_dir());
     let mut names: Vec<String> = folders
@@ -24,7 +24,7 @@ pub fn incident_names() -> Vec<String> {
 }
 
 /// Returns the name and gzipped contents of each log file of a recorded incident, sorted by name.
-pub fn gzipped_logs(name: &str) -> Vec<(String, Vec<u8>)> {
+pub(crate) fn gzipped_logs(name: &str) -> Vec<(String, Vec<u8>)> {
     let entries = fs::read_dir(incidents_dir().join(name)).expect("the incident should exist");
     let paths = entries.filter_map(|entry| Some(entry.ok()?.path()));
     let mut paths: Vec<PathBuf> = paths
@@ -40,7 +40,7 @@ pub fn gzipped_logs(name: &str) -> Vec<(String, Vec<u8>)> {
 }
 
 /// Returns the name and decompressed text of each log file of a recorded incident.
-pub fn plain_logs(name: &str) -> Vec<(String, String)> {
+pub(crate) fn plain_logs(name: &str) -> Vec<(String, String)> {
     use std::io::Read;
     let unpacked = gzipped_logs(name).into_iter().map(|(name, bytes)| {
         let mut text = String::new();
@@ -53,7 +53,7 @@ pub fn plain_logs(name: &str) -> Vec<(String, String)> {
 }
 
 /// Analyses log files, feeding them to the reader in chunks of `chunk_len` bytes.
-pub fn analyze<T: AsRef<[u8]>>(files: &[(String, T)], chunk_len: usize) -> Incident {
+pub(crate) fn analyze<T: AsRef<[u8]>>(files: &[(String, T)], chunk_len: usize) -> Incident {
     let mut reader = Reader::default();
     for (name, bytes) in files {
         reader.begin_file(name).expect("too many files");
@@ -65,19 +65,19 @@ pub fn analyze<T: AsRef<[u8]>>(files: &[(String, T)], chunk_len: usize) -> Incid
     reader.finish()
 }
 
-pub fn analyze_text(text: &str) -> Incident {
+pub(crate) fn analyze_text(text: &str) -> Incident {
     analyze(&[("a.log".to_owned(), text)], 1 << 12)
 }
 
 /// Returns the text of a log in `tests/posted`.
-pub fn posted_log(name: &str) -> String {
+pub(crate) fn posted_log(name: &str) -> String {
     let path = incidents_dir().with_file_name(format!("posted/{name}.log"));
     fs::read_to_string(path).expect("the log should exist")
 }
 
 /// Asserts that the report of `incident` has every phrase of `expected` and none of `unexpected`.
 #[track_caller]
-pub fn assert_report(incident: &Incident, expected: &[&str], unexpected: &[&str]) {
+pub(crate) fn assert_report(incident: &Incident, expected: &[&str], unexpected: &[&str]) {
     let report = ticket::markdown(incident);
     // Leave out the raw lines that the findings quote.
     let lines = report.split("```").step_by(2);
@@ -92,13 +92,13 @@ pub fn assert_report(incident: &Incident, expected: &[&str], unexpected: &[&str]
 }
 
 /// A line of `truth.jsonl`: a fault or other action applied to the cluster while the incident was recorded.
-pub struct TruthEvent {
+pub(crate) struct TruthEvent {
     pub at: stamp::Timestamp,
     pub kind: String,
     pub json: Value,
 }
 
-pub fn load_truth(name: &str) -> Vec<TruthEvent> {
+pub(crate) fn load_truth(name: &str) -> Vec<TruthEvent> {
     let text = fs::read_to_string(incidents_dir().join(name).join("truth.jsonl"))
         .expect("the incident should have a truth.jsonl");
     let events = text.lines().map(|line| {
@@ -114,12 +114,12 @@ pub fn load_truth(name: &str) -> Vec<TruthEvent> {
 }
 
 impl TruthEvent {
-    pub fn member(&self) -> usize {
+    pub(crate) fn member(&self) -> usize {
         self.json["member"].as_u64().unwrap() as usize - 1
     }
 
     /// Returns the links that the event cut, as zero-based (sender, receiver) member indices.
-    pub fn cut_links(&self) -> Vec<(usize, usize)> {
+    pub(crate) fn cut_links(&self) -> Vec<(usize, usize)> {
         let pairs = self.json["from_to"].as_array().unwrap().iter();
         let end = |pair: &Value, index: usize| pair[index].as_u64().unwrap() as usize - 1;
         pairs.map(|pair| (end(pair, 0), end(pair, 1))).collect()

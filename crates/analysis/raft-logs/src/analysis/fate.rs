@@ -53,7 +53,7 @@ struct Conflict {
 
 impl GivenLogs {
     /// Returns the members that can be elected with their present logs, now or later.
-    pub fn future_leaders(&self) -> Vec<usize> {
+    pub(crate) fn future_leaders(&self) -> Vec<usize> {
         let mut leaders = self.electable();
         while let Some(conflict) = self.earliest_conflict(&leaders) {
             let more: Vec<usize> = self
@@ -87,7 +87,7 @@ impl GivenLogs {
     }
 
     /// Returns the most up-to-date member that can become leader and achieve `goal`.
-    pub fn leader_for(&self, goal: DemonstrationGoal) -> Option<usize> {
+    pub(crate) fn leader_for(&self, goal: DemonstrationGoal) -> Option<usize> {
         let achieves_goal = |member: &usize| match goal {
             DemonstrationGoal::Win(candidate) => {
                 *member == candidate && self.is_electable(candidate)

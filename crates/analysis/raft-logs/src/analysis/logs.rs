@@ -17,7 +17,7 @@ impl EntryId {
     }
 
     /// Returns the last entry of `log`. Term and index are 0 for an empty log.
-    pub fn last_of(log: &[u8]) -> EntryId {
+    pub(crate) fn last_of(log: &[u8]) -> EntryId {
         EntryId::new(log.len(), log.last().copied().unwrap_or(0))
     }
 
@@ -47,7 +47,7 @@ impl GivenLogs {
         0..self.rows.len()
     }
 
-    pub fn quorum(&self) -> usize {
+    pub(crate) fn quorum(&self) -> usize {
         self.rows.len() / 2 + 1
     }
 
@@ -61,7 +61,7 @@ impl GivenLogs {
     }
 
     /// Returns the members that would vote for `candidate`, including itself.
-    pub fn voters(&self, candidate: usize) -> impl Iterator<Item = usize> {
+    pub(crate) fn voters(&self, candidate: usize) -> impl Iterator<Item = usize> {
         self.members()
             .filter(move |voter| self.grants_vote(*voter, candidate))
     }
@@ -77,7 +77,7 @@ impl GivenLogs {
     }
 
     /// Returns the distinct entries, by index and then by term.
-    pub fn entries(&self) -> Vec<EntryId> {
+    pub(crate) fn entries(&self) -> Vec<EntryId> {
         let mut entries: Vec<(usize, u8)> = self
             .rows
             .iter()

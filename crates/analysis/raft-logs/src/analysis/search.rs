@@ -28,7 +28,7 @@ pub enum Feasibility {
 }
 
 impl GivenLogs {
-    pub fn feasibility(&self) -> Feasibility {
+    pub(crate) fn feasibility(&self) -> Feasibility {
         self.feasibility_within(STEP_LIMIT)
     }
 

@@ -39,7 +39,7 @@ pub(super) struct Entry<'a> {
 
 impl<'a> Entry<'a> {
     /// Parses the entry at the start of `text`. Within braces, a pair may have a space, as in `{1: 1, 2: 1}`.
-    pub fn at_start(text: &'a str, is_in_braces: bool) -> Option<Entry<'a>> {
+    pub(crate) fn at_start(text: &'a str, is_in_braces: bool) -> Option<Entry<'a>> {
         let entry = |rest: &str, shape, numbers, order| Entry {
             text: &text[..text.len() - rest.len()],
             shape,
@@ -72,12 +72,12 @@ impl<'a> Entry<'a> {
     }
 
     /// Returns the index. `order` applies unless the entry has a key.
-    pub fn index(&self, order: Order) -> usize {
+    pub(crate) fn index(&self, order: Order) -> usize {
         self.numbers[usize::from(self.order.unwrap_or(order) == Order::TermFirst)]
     }
 
     /// Returns the term. `order` applies unless the entry has a key.
-    pub fn term(&self, order: Order) -> usize {
+    pub(crate) fn term(&self, order: Order) -> usize {
         self.numbers[usize::from(self.order.unwrap_or(order) == Order::IndexFirst)]
     }
 }

@@ -13,7 +13,7 @@ pub(super) struct Lines {
 }
 
 impl Lines {
-    pub fn new(text: &str) -> Lines {
+    pub(crate) fn new(text: &str) -> Lines {
         let text = text
             .replace(quorum_base::pasted::is_invisible, "")
             .replace(['"', '\'', '“', '”'], "")

@@ -17,7 +17,7 @@ pub(super) struct Mask<'a> {
 
 impl<'a> Mask<'a> {
     /// Returns `None` unless something sets the entries apart from logs such as `[1, 2]`.
-    pub fn new(original_lines: &'a Lines, order: Option<Order>) -> Option<Mask<'a>> {
+    pub(crate) fn new(original_lines: &'a Lines, order: Option<Order>) -> Option<Mask<'a>> {
         let (mut lines, mut entries, mut is_distinct) = (original_lines.clone(), Vec::new(), false);
         for ((_, line), (_, masked)) in original_lines.numbered.iter().zip(&mut lines.numbered) {
             let found = mask_line(line, masked);
@@ -36,7 +36,7 @@ impl<'a> Mask<'a> {
     }
 
     /// Returns the typed text for a part of the masked line with the given number.
-    pub fn unmask<'b>(&'b self, line: usize, part: &'b str) -> &'b str {
+    pub(crate) fn unmask<'b>(&'b self, line: usize, part: &'b str) -> &'b str {
         let position = self.position(line);
         let Some(Range { mut start, mut end }) = self.range(position, part) else {
             return part;
@@ -54,7 +54,7 @@ impl<'a> Mask<'a> {
     }
 
     /// Returns the entry for which a word of the masked line with the given number stands.
-    pub fn entry(&self, line: usize, word: &str) -> Option<Entry<'a>> {
+    pub(crate) fn entry(&self, line: usize, word: &str) -> Option<Entry<'a>> {
         let position = self.position(line);
         let start = self.range(position, word)?.start;
         Some(

@@ -54,7 +54,7 @@ impl OrderFit {
 
 impl<'a> Entries<'a> {
     /// Looks up the entry behind each cell. Fails if they are written in different ways.
-    pub fn new(
+    pub(crate) fn new(
         mask: &Mask<'a>,
         logs: &[Log],
         header_index: Option<usize>,
@@ -92,7 +92,7 @@ impl<'a> Entries<'a> {
     }
 
     /// Replaces the masked terms of `logs` with the real ones.
-    pub fn fill_in(&self, logs: &mut [Log]) -> Result<Interpretation, LineError> {
+    pub(crate) fn fill_in(&self, logs: &mut [Log]) -> Result<Interpretation, LineError> {
         let [fit, other] = self.fits();
         let OrderFit {
             order, first_index, ..
@@ -144,7 +144,7 @@ impl<'a> Entries<'a> {
     }
 
     /// Returns a warning for a text that is valid as plain terms, if it looks more like these entries.
-    pub fn warning_for_plain_reading(&self) -> Option<String> {
+    pub(crate) fn warning_for_plain_reading(&self) -> Option<String> {
         let [fit, _] = self.fits();
         let looks_like_entry = |it: &&LocatedEntry| match it.entry.shape {
             Shape::Term | Shape::Bracketed => true,

@@ -37,7 +37,11 @@ pub(super) struct Cell<'a> {
 
 impl<'a> Row<'a> {
     /// Splits `text`. If it is masked, `unmask` restores the label and the remark.
-    pub fn split(line: usize, text: &'a str, unmask: impl Fn(&'a str) -> &'a str) -> Row<'a> {
+    pub(crate) fn split(
+        line: usize,
+        text: &'a str,
+        unmask: impl Fn(&'a str) -> &'a str,
+    ) -> Row<'a> {
         let (text, marked_remark) = split_marked_remark(text);
         let (label, rest) = split_label(text.trim_matches(is_separator));
         let label: String = unmask(label)
@@ -61,7 +65,7 @@ impl<'a> Row<'a> {
     }
 
     /// Parses the entries. With `may_start_at_zero`, the first can have term 0.
-    pub fn parse_cells(&self, may_start_at_zero: bool) -> Result<Vec<Cell<'a>>, String> {
+    pub(crate) fn parse_cells(&self, may_start_at_zero: bool) -> Result<Vec<Cell<'a>>, String> {
         let text = self.cells.trim_matches(is_separator);
         if !text.is_empty() && self.starts_with_empty_cell() {
             return Err(tr!("given.error.gap").to_owned());

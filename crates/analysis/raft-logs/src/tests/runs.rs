@@ -1,7 +1,7 @@
 //! Checks the answers against the engine, in both directions.
 
 use super::*;
-use crate::{Demonstration, DemonstrationGoal, EntryFate, EntryId, text};
+use crate::{Demonstration, DemonstrationGoal, EntryFate, EntryId};
 use quorum_cluster::{Action, ClientId, TraceEventKind, WorldOptions};
 use quorum_kv::Request;
 use quorum_raft::{Event, Index, NodeId, Role, Term};
@@ -127,7 +127,9 @@ fn check_goal(logs: &GivenLogs, history: &LogHistory, goal: DemonstrationGoal) {
         .map(|it| it.server().unwrap().node().commit_index().0 as usize)
         .min();
     let says = |entry, verb| {
-        text::describe_fate(logs, entry).contains(&format!("S{} can {verb} it", leader + 1))
+        crate::Notation::default()
+            .describe_fate(logs, entry)
+            .contains(&format!("S{} can {verb} it", leader + 1))
     };
     let is_achieved = match goal {
         DemonstrationGoal::Win(member) => leader == member,

@@ -2,7 +2,7 @@ use super::*;
 use crate::{DemonstrationGoal, EntryFate, EntryId, text};
 
 fn told(logs: &str) -> Vec<String> {
-    let lines = text::history_lines(&history_of(&parse(logs)));
+    let lines = crate::Notation::default().history_lines(&history_of(&parse(logs)));
     lines
         .iter()
         .map(|it| format!("{}: {}", it.heading, it.description))
@@ -94,7 +94,12 @@ fn impossible_logs_have_a_reason_and_marked_cells() {
         let verdict @ Feasibility::Impossible(reason) = logs.feasibility() else {
             panic!("{input}")
         };
-        let sentence = text::explain_feasibility(&logs, &verdict).unwrap();
+        let Feasibility::Impossible(defect) = verdict else {
+            panic!("{verdict:?}")
+        };
+        let sentence = crate::Notation::default()
+            .describe_defects(&logs, &[defect])
+            .remove(0);
         assert!(sentence.contains(expected), "{sentence}");
         let cells = logs
             .members()
@@ -168,9 +173,14 @@ fn fate_depends_on_members_that_become_electable_later() {
             logs.fates().contains(&(entry, EntryFate::Undecided)),
             "{input}"
         );
-        assert!(text::describe_election(&logs, member).contains("It can be later"));
         assert!(
-            text::describe_fate(&logs, entry)
+            crate::Notation::default()
+                .describe_election(&logs, member)
+                .contains("It can be later")
+        );
+        assert!(
+            crate::Notation::default()
+                .describe_fate(&logs, entry)
                 .contains(&format!("S{} can be elected only after", member + 1))
         );
     }
@@ -232,7 +242,10 @@ fn vote_is_explained_by_the_comparison_that_decides_it() {
             "S3 denies S4 its vote: S4's log is empty, and its own is not.",
         ),
     ] {
-        assert_eq!(text::describe_vote(&logs, voter, candidate), expected);
+        assert_eq!(
+            crate::Notation::default().describe_vote(&logs, voter, candidate),
+            expected
+        );
         assert_eq!(
             logs.grants_vote(voter, candidate),
             expected.contains("votes for")

@@ -6,8 +6,8 @@ mod future;
 mod history;
 mod verdict;
 
-use crate::analysis::{DemonstrationGoal, EntryFate, EntryId, Feasibility, GivenLogs, LogHistory};
-use crate::notation::{Notation, default_name};
+use crate::analysis::{EntryFate, Feasibility, GivenLogs};
+use crate::notation::Notation;
 use quorum_words::{key, tr, tr_with};
 
 /// One line of a history.
@@ -26,15 +26,6 @@ impl Notation {
     }
 }
 
-pub fn member_name(member: usize) -> String {
-    default_name(member)
-}
-
-/// Lists members, as in "S1, S2 and S4".
-pub fn member_list(members: &[usize]) -> String {
-    Notation::default().member_list(members)
-}
-
 fn join(mut items: Vec<String>, are_clauses: bool) -> String {
     let last = items.pop().unwrap_or_default();
     if items.is_empty() {
@@ -48,33 +39,12 @@ fn join(mut items: Vec<String>, are_clauses: bool) -> String {
     tr_with(key, &[("others", &items.join(", ")), ("last", &last)])
 }
 
-pub fn feasibility_name(feasibility: &Feasibility) -> &'static str {
+pub(crate) fn feasibility_name(feasibility: &Feasibility) -> &'static str {
     match feasibility {
         Feasibility::Possible(_) => tr!("given.possible"),
         Feasibility::Impossible(_) => tr!("given.impossible"),
         Feasibility::NotDecided => tr!("given.not-decided"),
     }
-}
-
-/// Explains why the logs are impossible or not decided. Returns `None` if they are possible.
-pub fn explain_feasibility(logs: &GivenLogs, feasibility: &Feasibility) -> Option<String> {
-    match feasibility {
-        Feasibility::Possible(_) => None,
-        Feasibility::NotDecided => Some(tr!("given.reason.limit").to_owned()),
-        Feasibility::Impossible(reason) => {
-            Notation::default().describe_defects(logs, &[*reason]).pop()
-        }
-    }
-}
-
-/// Tells a history in one sentence per term. Consecutive terms without a leader share a sentence.
-pub fn history_lines(history: &LogHistory) -> Vec<HistoryLine> {
-    Notation::default().history_lines(history)
-}
-
-/// Describes `history.terms()[position]`.
-pub fn history_line(history: &LogHistory, position: usize) -> HistoryLine {
-    Notation::default().history_line(history, position)
 }
 
 /// Gives the result of an election briefly, as in "Yes: 3 of 5".
@@ -93,29 +63,10 @@ pub fn describe_tally(logs: &GivenLogs, candidate: usize) -> String {
     )
 }
 
-pub fn describe_election(logs: &GivenLogs, candidate: usize) -> String {
-    Notation::default().describe_election(logs, candidate)
-}
-
-/// Explains one vote by comparing the last entries.
-pub fn describe_vote(logs: &GivenLogs, voter: usize, candidate: usize) -> String {
-    Notation::default().describe_vote(logs, voter, candidate)
-}
-
 pub fn fate_name(fate: EntryFate) -> &'static str {
     match fate {
         EntryFate::Durable => tr!("given.durable"),
         EntryFate::Undecided => tr!("given.undecided"),
         EntryFate::Lost => tr!("given.lost"),
     }
-}
-
-/// Explains an entry's fate by naming the leaders that decide it.
-pub fn describe_fate(logs: &GivenLogs, entry: EntryId) -> String {
-    Notation::default().describe_fate(logs, entry)
-}
-
-/// Describes the end of a run that demonstrates `goal`.
-pub fn describe_outcome(goal: DemonstrationGoal) -> String {
-    Notation::default().describe_outcome(goal)
 }

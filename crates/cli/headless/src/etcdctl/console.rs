@@ -62,7 +62,7 @@ const SLOW_COMMAND_US: u64 = 4_500_000;
 const NO_JOB_CONTROL: &str = "sessions have no job control; use @watch-begin and @watch-end";
 
 impl Console {
-    pub fn new(seed: u64) -> Console {
+    pub(crate) fn new(seed: u64) -> Console {
         Console {
             world: None,
             world_options: WorldOptions::etcd(),
@@ -83,13 +83,13 @@ impl Console {
     }
 
     /// Replaces IDs, times and sizes in a transcript item with placeholders.
-    pub fn normalise(&mut self, record: &mut TranscriptItem) -> Result<(), String> {
+    pub(crate) fn normalise(&mut self, record: &mut TranscriptItem) -> Result<(), String> {
         self.normaliser.apply(record, &self.seen_ids)
     }
 
     /// Runs one command, directive or comment from a session file. Returns the entry to add to the transcript, and an
     /// error message if `item` could not be run.
-    pub fn run_item(&mut self, item: &SessionItem) -> (TranscriptItem, Option<String>) {
+    pub(crate) fn run_item(&mut self, item: &SessionItem) -> (TranscriptItem, Option<String>) {
         let (source, record, error) = match item {
             SessionItem::Comment(line) => return (TranscriptItem::Plain(line.clone()), None),
             SessionItem::Command(source) => {

@@ -83,7 +83,7 @@ mod tests {
     use std::path::Path;
 
     /// Returns the name and contents of each file in `tests/etcdctl/<subfolder>`, sorted by name.
-    pub fn read_fixtures(subfolder: &str) -> Vec<(String, String)> {
+    pub(crate) fn read_fixtures(subfolder: &str) -> Vec<(String, String)> {
         let root = Path::new(concat!(env!("CARGO_MANIFEST_DIR"), "/../../.."));
         let folder = root.join("tests/etcdctl").join(subfolder);
         let mut files: Vec<(String, String)> = std::fs::read_dir(folder)

@@ -29,14 +29,14 @@ impl RunningCommand {
     }
 
     /// Returns the command's transcript record, including its output and exit code.
-    pub fn into_record(self) -> CommandRecord {
+    pub(crate) fn into_record(self) -> CommandRecord {
         let mut record = self.record;
         record_output(&mut record, &self.output, self.exit_code.unwrap_or(0));
         record
     }
 
     /// Records the command's new output, and applies its side effects (such as starting a client) to the simulation.
-    pub fn apply_effects(
+    pub(crate) fn apply_effects(
         &mut self,
         world: &mut World,
         mut effects: ProcessEffects,

@@ -209,7 +209,7 @@ pub(super) struct CommandRecord {
 
 impl TranscriptItem {
     /// Appends the item to `text` in transcript format.
-    pub fn append_to(&self, text: &mut String) {
+    pub(crate) fn append_to(&self, text: &mut String) {
         let record = match self {
             TranscriptItem::Plain(line) => return append_typed(line, text),
             TranscriptItem::Command(record) => record,

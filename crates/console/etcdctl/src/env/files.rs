@@ -24,7 +24,7 @@ pub(crate) fn member_directory(name: &str) -> String {
 
 impl Env {
     /// Returns the absolute path of the working directory.
-    pub fn working_directory(&self) -> &str {
+    pub(crate) fn working_directory(&self) -> &str {
         self.directory.as_deref().unwrap_or(HOME)
     }
 
@@ -311,7 +311,7 @@ impl Env {
     }
 
     /// Saves a snapshot file at `path`, replacing any existing file.
-    pub fn save_snapshot(&mut self, path: &str, file: SnapshotFile) {
+    pub(crate) fn save_snapshot(&mut self, path: &str, file: SnapshotFile) {
         self.insert_file(self.resolve(path), FsEntry::Snapshot(file));
     }
 }

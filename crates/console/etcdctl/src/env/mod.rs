@@ -142,7 +142,7 @@ impl Env {
     }
 
     /// Sets an exported variable.
-    pub fn export(&mut self, name: &str, value: &str) {
+    pub(crate) fn export(&mut self, name: &str, value: &str) {
         self.set_var(name, value, true, false);
     }
 

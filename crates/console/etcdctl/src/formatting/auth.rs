@@ -10,11 +10,11 @@ use quorum_kv::{AuthStatus, Permission, PermissionType, prefix_end};
 impl Printer {
     /// Prints the confirmation of a change to a lease, user or role: `text` in the `simple` output format, and only the
     /// response header in the `json` and `fields` formats.
-    pub fn print_success(&mut self, header: &Header, text: &str) -> Result<(), StopReason> {
+    pub(crate) fn print_success(&mut self, header: &Header, text: &str) -> Result<(), StopReason> {
         self.print(&format!("{text}\n"), |writer| writer.header(header))
     }
 
-    pub fn print_auth_status(
+    pub(crate) fn print_auth_status(
         &mut self,
         header: &Header,
         status: &AuthStatus,
@@ -30,7 +30,11 @@ impl Printer {
     }
 
     /// Prints the names returned by `user get`, `user list` or `role list`.
-    pub fn print_names(&mut self, header: &Header, names: &[String]) -> Result<(), StopReason> {
+    pub(crate) fn print_names(
+        &mut self,
+        header: &Header,
+        names: &[String],
+    ) -> Result<(), StopReason> {
         let lines = || names.iter().map(|name| format!("{name}\n")).collect();
         let (kind, text) = match &self.subcommand {
             Subcommand::UserGet(user) => {
@@ -52,7 +56,7 @@ impl Printer {
         })
     }
 
-    pub fn print_role(
+    pub(crate) fn print_role(
         &mut self,
         header: &Header,
         role: &str,

@@ -26,7 +26,7 @@ const EXTENDED_STATUS_COLUMNS: [&str; 6] = [
 ];
 
 impl Printer {
-    pub fn print_health(&mut self, rows: &[HealthRow]) -> Result<(), StopReason> {
+    pub(crate) fn print_health(&mut self, rows: &[HealthRow]) -> Result<(), StopReason> {
         if self.format == Format::Simple {
             for row in rows {
                 let (endpoint, took, error) = (&row.endpoint, &row.took, &row.error);
@@ -93,7 +93,7 @@ impl Printer {
     }
 
     /// Prints the status of each endpoint. `quotas` has the ID and quota of each member whose quota is not the default.
-    pub fn print_status(
+    pub(crate) fn print_status(
         &mut self,
         rows: &[StatusRow],
         quotas: &[(u64, u64)],
@@ -138,7 +138,7 @@ impl Printer {
         })
     }
 
-    pub fn print_hash_kv(&mut self, rows: &[HashKvRow]) -> Result<(), StopReason> {
+    pub(crate) fn print_hash_kv(&mut self, rows: &[HashKvRow]) -> Result<(), StopReason> {
         let has_revision = self.release.reports_hash_revision;
         let mut columns: Vec<Column<HashKvRow>> = vec![
             ("endpoint", &|row| row.endpoint.clone()),

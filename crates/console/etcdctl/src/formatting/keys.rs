@@ -27,7 +27,7 @@ impl Printer {
     }
 
     /// Prints the response to `get`, `put` or `del`.
-    pub fn print_get_put_del(
+    pub(crate) fn print_get_put_del(
         &mut self,
         header: &Header,
         body: &ResponseBody,
@@ -54,7 +54,11 @@ impl Printer {
             .fold(first, |text, kv| text + &self.format_kv(kv))
     }
 
-    pub fn print_txn(&mut self, header: &Header, txn: &TxnResponse) -> Result<(), StopReason> {
+    pub(crate) fn print_txn(
+        &mut self,
+        header: &Header,
+        txn: &TxnResponse,
+    ) -> Result<(), StopReason> {
         let outcome = if txn.succeeded { "SUCCESS" } else { "FAILURE" };
         let mut text = format!("{outcome}\n");
         for response in &txn.responses {

@@ -9,7 +9,11 @@ use quorum_kv::{Lease, LeaseId};
 use serde_json::json;
 
 impl Printer {
-    pub fn print_lease_grant(&mut self, header: &Header, lease: &Lease) -> Result<(), StopReason> {
+    pub(crate) fn print_lease_grant(
+        &mut self,
+        header: &Header,
+        lease: &Lease,
+    ) -> Result<(), StopReason> {
         let text = format!("lease {} granted with TTL({}s)\n", lease.id, lease.ttl);
         self.print(&text, |writer| {
             writer.flat_header(header);
@@ -19,7 +23,7 @@ impl Printer {
         })
     }
 
-    pub fn print_keep_alive(
+    pub(crate) fn print_keep_alive(
         &mut self,
         header: &Header,
         id: LeaseId,
@@ -33,7 +37,7 @@ impl Printer {
         })
     }
 
-    pub fn print_ttl(
+    pub(crate) fn print_ttl(
         &mut self,
         header: &Header,
         id: LeaseId,
@@ -66,7 +70,11 @@ impl Printer {
         })
     }
 
-    pub fn print_leases(&mut self, header: &Header, ids: &[LeaseId]) -> Result<(), StopReason> {
+    pub(crate) fn print_leases(
+        &mut self,
+        header: &Header,
+        ids: &[LeaseId],
+    ) -> Result<(), StopReason> {
         let lines: String = ids.iter().map(|id| format!("{id}\n")).collect();
         let text = format!("found {} leases\n{lines}", ids.len());
         self.print(&text, |writer| {

@@ -12,7 +12,7 @@ use quorum_kv::{AlarmMember, AlarmType};
 use serde_json::{Value, json};
 
 impl Printer {
-    pub fn print_member_response(
+    pub(crate) fn print_member_response(
         &mut self,
         header: &Header,
         member: Option<&MemberInfo>,
@@ -102,7 +102,7 @@ impl Printer {
         })
     }
 
-    pub fn print_move_leader(&mut self, from: u64, to: u64) -> Result<(), StopReason> {
+    pub(crate) fn print_move_leader(&mut self, from: u64, to: u64) -> Result<(), StopReason> {
         self.reject_fields_format()?;
         let target = match self.subcommand {
             Subcommand::MoveLeader { target, .. } => target,
@@ -113,7 +113,7 @@ impl Printer {
     }
 
     /// Prints a list of alarms. `header` is `None` for `alarm disarm`.
-    pub fn print_alarms(
+    pub(crate) fn print_alarms(
         &mut self,
         header: Option<&Header>,
         alarms: &[AlarmMember],

@@ -8,7 +8,7 @@ use quorum_kv::{Event, EventType};
 use serde_json::{Value, json};
 
 impl Printer {
-    pub fn print_watch(
+    pub(crate) fn print_watch(
         &mut self,
         header: &Header,
         watch: &WatchResponse,

@@ -30,7 +30,7 @@ fn unsupported_error(feature: &str) -> String {
 }
 
 impl KubectlArgs {
-    pub fn parse(args: &[String]) -> Result<KubectlArgs, String> {
+    pub(crate) fn parse(args: &[String]) -> Result<KubectlArgs, String> {
         let (mut words, mut wide, mut replicas) = (Vec::new(), false, None);
         let mut args = args.iter().map(String::as_str);
         while let Some(arg) = args.next() {

@@ -21,7 +21,11 @@ const NODE_DOWN_HINT: &str = "the Pod's node is down. Real kubectl would keep wa
 impl KubectlArgs {
     /// Prints the output for one event of the running `kubectl` command, such as a response. Returns `Ok` while the
     /// command is still running, and `Err` once it has ended, even if it succeeded.
-    pub fn handle_event(&self, event: &ProgramEvent, out: &mut Output) -> Result<(), StopReason> {
+    pub(crate) fn handle_event(
+        &self,
+        event: &ProgramEvent,
+        out: &mut Output,
+    ) -> Result<(), StopReason> {
         let error = match event {
             ProgramEvent::Answered {
                 answer: response, ..

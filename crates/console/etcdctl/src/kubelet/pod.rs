@@ -37,7 +37,7 @@ impl Pod {
     ///
     /// # Errors
     /// Returns the reason why there is no such Pod.
-    pub fn find(manifests: &[ManifestFile]) -> Result<Pod, String> {
+    pub(crate) fn find(manifests: &[ManifestFile]) -> Result<Pod, String> {
         let mut problem = format!(
             "{MANIFEST_DIRECTORY} has no manifest for it. To start it, put etcd.yaml there."
         );
@@ -69,7 +69,7 @@ impl Pod {
     }
 
     /// Returns a nonzero hash of the Pod. Comments and indentation don't affect it.
-    pub fn hash(&self) -> u64 {
+    pub(crate) fn hash(&self) -> u64 {
         let json = self.definition.to_string();
         1 + u64::from(crc::Crc::<u32>::new(&crc::CRC_32_ISCSI).checksum(json.as_bytes()))
     }

@@ -16,7 +16,7 @@ struct Mount {
 
 impl Mounts {
     /// Resolves the mounts of the Pod with this `spec`. Fails with the reason why the kubelet rejects them.
-    pub fn resolve(spec: &Value, env: &Env) -> Result<Mounts, String> {
+    pub(crate) fn resolve(spec: &Value, env: &Env) -> Result<Mounts, String> {
         let volumes = list(&spec["volumes"]);
         let mut mounts: Vec<Mount> = Vec::new();
         for (index, mount) in list(&spec["containers"][0]["volumeMounts"])
@@ -49,7 +49,7 @@ impl Mounts {
     }
 
     /// Translates a path in the container to the path on the machine. Returns `None` if no volume is mounted there.
-    pub fn host_path(&self, path: &str) -> Option<String> {
+    pub(crate) fn host_path(&self, path: &str) -> Option<String> {
         let path = join("/", path);
         let mount = self.containing(&path)?;
         let below = &path[mount.container_path.len()..];
@@ -57,7 +57,7 @@ impl Mounts {
     }
 
     /// Returns whether the absolute `path` in the container is on a read-only mount.
-    pub fn is_read_only(&self, path: &str) -> bool {
+    pub(crate) fn is_read_only(&self, path: &str) -> bool {
         self.containing(path).is_some_and(|it| it.is_read_only)
     }
 

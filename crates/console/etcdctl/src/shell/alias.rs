@@ -14,12 +14,12 @@ const MAX_EXPANSIONS: usize = 500;
 pub(super) struct Aliases(BTreeMap<String, String>);
 
 impl Aliases {
-    pub fn contains(&self, name: &str) -> bool {
+    pub(crate) fn contains(&self, name: &str) -> bool {
         self.0.contains_key(name)
     }
 
     /// Runs `alias [-p] [NAME[=TEXT] …]` and returns its exit status. Fails only on an unsupported option.
-    pub fn run_alias(&mut self, args: &[String], out: &mut Output) -> Result<u8, String> {
+    pub(crate) fn run_alias(&mut self, args: &[String], out: &mut Output) -> Result<u8, String> {
         let count = args.iter().take_while(|arg| arg.starts_with('-')).count();
         let (options, args) = args.split_at(count);
         let definition =
@@ -50,7 +50,7 @@ impl Aliases {
     }
 
     /// Runs `unalias [-a] NAME …` and returns its exit status. Fails only on an unsupported option.
-    pub fn run_unalias(&mut self, args: &[String], out: &mut Output) -> Result<u8, String> {
+    pub(crate) fn run_unalias(&mut self, args: &[String], out: &mut Output) -> Result<u8, String> {
         let options = flags_only("a", &[]).parse("unalias", args)?;
         if options.has('a') {
             self.0.clear();
@@ -71,7 +71,7 @@ impl Aliases {
     }
 
     /// Returns `line` with each unquoted alias in the place of a command name replaced by its text.
-    pub fn expand(&self, line: &str) -> Result<String, String> {
+    pub(crate) fn expand(&self, line: &str) -> Result<String, String> {
         let mut expansion = Expansion::default();
         expansion.append(line, self)?;
         Ok(expansion.text)

@@ -30,7 +30,7 @@ pub(super) struct ChildShellEnv {
 
 impl CommandForm {
     /// Returns whether the command is a text filter such as `grep`, which can consume piped output as it arrives.
-    pub fn is_filter(&self) -> bool {
+    pub(crate) fn is_filter(&self) -> bool {
         let CommandForm::Simple(words, _) = self else {
             return false;
         };
@@ -41,7 +41,7 @@ impl CommandForm {
 
     /// Returns whether the command is a `for` loop, a subshell or `xargs`. The output of such a command reaches a pipe
     /// only after all its inner commands have exited.
-    pub fn is_compound(&self) -> bool {
+    pub(crate) fn is_compound(&self) -> bool {
         match self {
             CommandForm::Simple(words, _) => words.first().is_some_and(|name| name == "xargs"),
             CommandForm::For(..) | CommandForm::Subshell(..) => true,

@@ -44,7 +44,7 @@ type Field = Vec<WordChar>;
 
 impl Expander<'_> {
     /// Expands the words of a command. Each word yields zero or more fields.
-    pub fn expand_words(&mut self, words: &[Word]) -> Result<Vec<String>, ExpandError> {
+    pub(crate) fn expand_words(&mut self, words: &[Word]) -> Result<Vec<String>, ExpandError> {
         let mut all = Vec::new();
         // Assignments precede the command name or follow `export` or `alias`. Their values undergo no field splitting.
         let (mut assigns, mut exports) = (true, false);
@@ -76,7 +76,7 @@ impl Expander<'_> {
     }
 
     /// Performs only parameter expansion and command substitution, without field splitting or globbing.
-    pub fn expand_unsplit(&mut self, word: &Word) -> Result<String, ExpandError> {
+    pub(crate) fn expand_unsplit(&mut self, word: &Word) -> Result<String, ExpandError> {
         let mut text = String::new();
         for part in word {
             text.push_str(&self.expand_part(part)?);

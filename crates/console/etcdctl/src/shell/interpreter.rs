@@ -79,7 +79,7 @@ pub(super) enum ScopeStep {
 }
 
 impl Scope {
-    pub fn from_list(list: &CommandList) -> Scope {
+    pub(crate) fn from_list(list: &CommandList) -> Scope {
         Scope {
             steps: list.iter().cloned().map(ScopeStep::Pipeline).collect(),
             ..Scope::default()
@@ -87,7 +87,7 @@ impl Scope {
     }
 
     /// Returns whether the scope has no remaining steps, captures no output and has no variables to restore.
-    pub fn is_finished(&self) -> bool {
+    pub(crate) fn is_finished(&self) -> bool {
         self.steps.is_empty()
             && self.capture == Capture::Inherit
             && self.saved_definitions.is_none()

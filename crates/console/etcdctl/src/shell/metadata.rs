@@ -63,7 +63,7 @@ impl Default for Metadata {
 
 impl Metadata {
     /// Records the changes to the file system since the previous command. Must be called before each command.
-    pub fn refresh(&mut self, env: &mut Env) {
+    pub(crate) fn refresh(&mut self, env: &mut Env) {
         let (system_paths, modified) =
             (env.system_paths_with(&mut [].iter()), self.previous_command);
         // Comparing every file each time would make a script that creates many files take quadratic time.
@@ -123,7 +123,10 @@ impl Metadata {
     }
 
     /// Returns the entries of the directory at the absolute path `directory`, with their names, sorted by name.
-    pub fn entries<'a>(&'a self, directory: &str) -> impl Iterator<Item = (&'a str, &'a FileInfo)> {
+    pub(crate) fn entries<'a>(
+        &'a self,
+        directory: &str,
+    ) -> impl Iterator<Item = (&'a str, &'a FileInfo)> {
         self.files.iter().filter_map(move |(path, info)| {
             let (parent, name) = split_parent(path);
             (parent == directory && !name.is_empty()).then_some((name, info))
@@ -131,7 +134,7 @@ impl Metadata {
     }
 
     /// Returns the file at the absolute path `top`, and if `is_recursive` also everything below it.
-    pub fn select_mut(
+    pub(crate) fn select_mut(
         &mut self,
         top: &str,
         is_recursive: bool,

@@ -57,7 +57,7 @@ impl Pipe {
     }
 
     /// Returns whether there are no filters or redirections, so that output passes through unchanged.
-    pub fn is_passthrough(&self) -> bool {
+    pub(crate) fn is_passthrough(&self) -> bool {
         let all = [self.source_streams, self.outer_streams];
         self.filters.is_empty() && all == [Redirections::default(); 2]
     }
@@ -70,7 +70,7 @@ impl Pipe {
 
     /// Passes a command's output through the filters. If the command has exited (`exit` is `Some`), also flushes them
     /// and replaces `exit` with the last filter's exit status.
-    pub fn filter_output(&mut self, output: Output, exit: &mut Option<u8>) -> Output {
+    pub(crate) fn filter_output(&mut self, output: Output, exit: &mut Option<u8>) -> Output {
         let mut out = Output::default();
         for (stream, text) in output.chunks {
             let to = self.source_streams.sink_for(stream);

@@ -114,7 +114,7 @@ impl Process {
     }
 
     /// Creates a process that has already exited with `code`.
-    pub fn already_exited(code: u8) -> Process {
+    pub(crate) fn already_exited(code: u8) -> Process {
         Process {
             exit_code: Some(code),
             ..Process::default()

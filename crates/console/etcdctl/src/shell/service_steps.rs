@@ -27,12 +27,12 @@ pub(super) struct ServiceQueue {
 }
 
 impl ServiceQueue {
-    pub fn extend(&mut self, steps: impl IntoIterator<Item = ServiceStep>) {
+    pub(crate) fn extend(&mut self, steps: impl IntoIterator<Item = ServiceStep>) {
         self.steps.extend(steps);
     }
 
     /// Ends the wait for etcd's graceful shutdown, if there is one, so that etcd is killed instead.
-    pub fn end_grace_period(&mut self) {
+    pub(crate) fn end_grace_period(&mut self) {
         if let Some(ServiceStep::AwaitExit(waited)) = self.steps.front_mut() {
             *waited = GRACE_PERIOD_US;
         }

@@ -26,7 +26,7 @@ impl Default for Redirections {
 }
 
 impl Redirections {
-    pub fn sink_for(self, stream: Stream) -> Sink {
+    pub(crate) fn sink_for(self, stream: Stream) -> Sink {
         match stream {
             Stream::Stdout => self.out,
             Stream::Stderr => self.err,
@@ -34,7 +34,7 @@ impl Redirections {
     }
 
     /// Returns the effective redirections of a command nested in a compound command with the redirections `outer`.
-    pub fn nested_in(self, outer: Redirections) -> Redirections {
+    pub(crate) fn nested_in(self, outer: Redirections) -> Redirections {
         let resolve = |to: Sink| match to {
             Sink::Stdout => outer.out,
             Sink::Stderr => outer.err,

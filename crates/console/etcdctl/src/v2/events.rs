@@ -25,7 +25,7 @@ const EXIT_UNHEALTHY: u8 = 5;
 
 impl V2Printer {
     /// Prints the output for an event of the client program. Returns `Err` when the command ends, even on success.
-    pub fn handle_event(
+    pub(crate) fn handle_event(
         &mut self,
         event: &ProgramEvent,
         out: &mut Output,

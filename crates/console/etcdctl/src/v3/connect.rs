@@ -57,7 +57,7 @@ pub(super) struct Client {
 impl Client {
     /// Builds a simulated client with these settings, and a printer for its responses. `job` specifies the requests to
     /// send, and `subcommand` selects how the responses are printed.
-    pub fn into_run_step(
+    pub(crate) fn into_run_step(
         self,
         timeout_us: u64,
         job: ClientSubcommand,

@@ -13,15 +13,15 @@ pub(super) struct BitSet {
 }
 
 impl BitSet {
-    pub fn is_empty(&self) -> bool {
+    pub(crate) fn is_empty(&self) -> bool {
         self.leading_full_words == 0 && self.words.is_empty()
     }
 
-    pub fn contains(&self, number: usize) -> bool {
+    pub(crate) fn contains(&self, number: usize) -> bool {
         self.word_at(number / BITS_PER_WORD) >> (number % BITS_PER_WORD) & 1 == 1
     }
 
-    pub fn insert(&mut self, number: usize) {
+    pub(crate) fn insert(&mut self, number: usize) {
         let Some(index) = (number / BITS_PER_WORD).checked_sub(self.leading_full_words) else {
             return;
         };
@@ -34,7 +34,7 @@ impl BitSet {
         self.leading_full_words += full;
     }
 
-    pub fn remove(&mut self, number: usize) {
+    pub(crate) fn remove(&mut self, number: usize) {
         let word = number / BITS_PER_WORD;
         if word < self.leading_full_words {
             let more = self.leading_full_words - word;
@@ -50,14 +50,14 @@ impl BitSet {
     }
 
     /// Returns whether `other` contains every element of this set.
-    pub fn is_subset(&self, other: &BitSet) -> bool {
+    pub(crate) fn is_subset(&self, other: &BitSet) -> bool {
         let end = self.leading_full_words + self.words.len();
         let from = self.leading_full_words.min(other.leading_full_words);
         (from..end).all(|word| self.word_at(word) & !other.word_at(word) == 0)
     }
 
     /// Returns the union of this set and `other`, with `offset` added to each element of `other`.
-    pub fn union_with_offset(&self, other: &BitSet, offset: usize) -> BitSet {
+    pub(crate) fn union_with_offset(&self, other: &BitSet, offset: usize) -> BitSet {
         let mut joined = self.clone();
         let end = (other.leading_full_words + other.words.len()) * BITS_PER_WORD;
         let numbers = (0..end).filter(|number| other.contains(*number));
@@ -72,7 +72,7 @@ impl BitSet {
         }
     }
 
-    pub fn from_indexes(numbers: impl Iterator<Item = usize>) -> BitSet {
+    pub(crate) fn from_indexes(numbers: impl Iterator<Item = usize>) -> BitSet {
         let mut bits = BitSet::default();
         numbers.for_each(|number| bits.insert(number));
         bits

@@ -29,7 +29,7 @@ pub(super) struct EntryPair {
 }
 
 impl EntryList {
-    pub fn new(len: usize) -> EntryList {
+    pub(crate) fn new(len: usize) -> EntryList {
         let len = len as u32;
         let before = |at: u32| at.checked_sub(1).unwrap_or(len);
         let after = |at: u32| if at == len { 0 } else { at + 1 };
@@ -43,18 +43,18 @@ impl EntryList {
         }
     }
 
-    pub fn first(&self) -> u32 {
+    pub(crate) fn first(&self) -> u32 {
         self.next(self.links.len() as u32 - 1)
     }
 
-    pub fn next(&self, at: u32) -> u32 {
+    pub(crate) fn next(&self, at: u32) -> u32 {
         self.links[at as usize].next
     }
 
     /// Removes an operation's call and return events from the list.
     ///
     /// The result is the number of return events removed (0 or 1), so that the caller can count those that remain.
-    pub fn lift(&mut self, EntryPair { call, ret }: EntryPair) -> usize {
+    pub(crate) fn lift(&mut self, EntryPair { call, ret }: EntryPair) -> usize {
         self.unlink(call);
         self.unlink(ret);
         usize::from(ret != NOT_IN_LIST)
@@ -63,7 +63,7 @@ impl EntryList {
     /// Puts an operation's call and return events back in the list, undoing the most recent [`EntryList::lift`].
     ///
     /// The result is the number of return events restored (0 or 1).
-    pub fn unlift(&mut self, EntryPair { call, ret }: EntryPair) -> usize {
+    pub(crate) fn unlift(&mut self, EntryPair { call, ret }: EntryPair) -> usize {
         self.link(ret);
         self.link(call);
         usize::from(ret != NOT_IN_LIST)

@@ -101,7 +101,7 @@ fn with_log_outcome(operation: Operation, outcome: LogOutcome) -> Option<Operati
 impl KeyGroupHistory {
     /// Creates an empty history. Set `use_log_hints` if [`KeyGroupHistory::on_log_outcome`] will be called for every
     /// applied operation.
-    pub fn new(use_log_hints: bool) -> KeyGroupHistory {
+    pub(crate) fn new(use_log_hints: bool) -> KeyGroupHistory {
         KeyGroupHistory {
             prefix_states: vec![SearchState::default()],
             use_log_hints,
@@ -114,7 +114,7 @@ impl KeyGroupHistory {
     /// Operations without a response make the search expensive, because each may or may not have taken effect. The log
     /// shows which did, and when, so the search tries the log's order first. It doesn't trust that order, but checks it
     /// against the responses. If they match, the history is linearizable and no other order needs to be tried.
-    pub fn on_log_outcome(&mut self, id: u64, outcome: LogOutcome) {
+    pub(crate) fn on_log_outcome(&mut self, id: u64, outcome: LogOutcome) {
         if let Some(pending) = self
             .pending_ops
             .iter_mut()
@@ -138,7 +138,7 @@ impl KeyGroupHistory {
     }
 
     /// Returns whether operation `id` ended without a response and its outcome is still unknown.
-    pub fn is_indeterminate(&self, id: u64) -> bool {
+    pub(crate) fn is_indeterminate(&self, id: u64) -> bool {
         self.indeterminate_ops
             .iter()
             .any(|operation| operation.id == id)
@@ -153,7 +153,7 @@ impl KeyGroupHistory {
     }
 
     /// Records the invocation of an operation. `called` must be later than all earlier call and return times.
-    pub fn on_invoke(&mut self, id: u64, input: Input, called: u64) {
+    pub(crate) fn on_invoke(&mut self, id: u64, input: Input, called: u64) {
         let operation = Operation {
             id,
             input,
@@ -169,7 +169,12 @@ impl KeyGroupHistory {
     }
 
     /// Records the response to operation `id`, and checks the history.
-    pub fn on_response(&mut self, id: u64, reply: Reply, returned: u64) -> Result<(), CheckError> {
+    pub(crate) fn on_response(
+        &mut self,
+        id: u64,
+        reply: Reply,
+        returned: u64,
+    ) -> Result<(), CheckError> {
         let Some(pending) = self.remove_pending(id).filter(|_| !self.checking_abandoned) else {
             return Ok(());
         };
@@ -185,7 +190,7 @@ impl KeyGroupHistory {
     ///
     /// `definite_failure` means that the operation didn't take effect and never will (Jepsen's `:fail`, as opposed to
     /// `:info`).
-    pub fn on_failure(&mut self, id: u64, definite_failure: bool) -> Result<(), CheckError> {
+    pub(crate) fn on_failure(&mut self, id: u64, definite_failure: bool) -> Result<(), CheckError> {
         let Some(pending) = self.remove_pending(id).filter(|_| !self.checking_abandoned) else {
             return Ok(());
         };
@@ -208,7 +213,7 @@ impl KeyGroupHistory {
     }
 
     /// Merges another group's history into this one, so that the keys of both are checked together.
-    pub fn merge(&mut self, other: &KeyGroupHistory) -> Result<(), CheckError> {
+    pub(crate) fn merge(&mut self, other: &KeyGroupHistory) -> Result<(), CheckError> {
         self.pending_ops.extend_from_slice(&other.pending_ops);
         self.pending_ops
             .shared_sort_by_key(|pending| pending.operation.called);

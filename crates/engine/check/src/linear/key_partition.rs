@@ -11,7 +11,7 @@ pub(crate) struct KeyPartition {
 
 impl KeyPartition {
     /// Returns the group that contains `key`, if any.
-    pub fn group_of(&self, key: &[u8]) -> Option<usize> {
+    pub(crate) fn group_of(&self, key: &[u8]) -> Option<usize> {
         let after = self.spans.partition_point(|(span, _)| span.start <= key);
         let (span, group) = self.spans.get(after.checked_sub(1)?)?;
         span.contains(key).then_some(*group)
@@ -22,7 +22,7 @@ impl KeyPartition {
     ///
     /// If the keys belong to several groups, merges those groups and calls `on_merge(surviving, absorbed)` for each
     /// absorbed one.
-    pub fn assign_group(
+    pub(crate) fn assign_group(
         &mut self,
         spans: &[Span],
         new_group: usize,

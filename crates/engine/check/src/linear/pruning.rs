@@ -41,7 +41,7 @@ pub(super) struct WritePruner {
 }
 
 impl WritePruner {
-    pub fn new(problem: SearchProblem<'_>) -> WritePruner {
+    pub(crate) fn new(problem: SearchProblem<'_>) -> WritePruner {
         let all = || {
             problem
                 .completed_ops
@@ -91,12 +91,12 @@ impl WritePruner {
 
     /// Returns whether the pruner could ever skip a write. This requires a history with a single key, and an
     /// indeterminate operation that writes a known value to that key.
-    pub fn can_prune(&self) -> bool {
+    pub(crate) fn can_prune(&self) -> bool {
         self.written_values.iter().any(Option::is_some)
     }
 
     /// Returns whether another operation may need to read the value written by the indeterminate operation at `index`.
-    pub fn may_be_read(&self, index: u32) -> bool {
+    pub(crate) fn may_be_read(&self, index: u32) -> bool {
         let Some(value) = self.written_values.get(index as usize).copied().flatten() else {
             return true;
         };

@@ -124,7 +124,7 @@ struct SearchPosition<'s> {
 
 impl<'a> Search<'a> {
     /// Creates a search that may make at most `budget` attempts to linearize an operation.
-    pub fn new(problem: SearchProblem<'a>, budget: u64) -> Search<'a> {
+    pub(crate) fn new(problem: SearchProblem<'a>, budget: u64) -> Search<'a> {
         let all_have_revisions = problem
             .completed_ops
             .iter()
@@ -183,7 +183,7 @@ impl<'a> Search<'a> {
     }
 
     /// Returns whether the history can be linearized from any of `start_states`, or `None` if the budget runs out.
-    pub fn is_linearizable(&mut self, start_states: &[SearchState]) -> Option<bool> {
+    pub(crate) fn is_linearizable(&mut self, start_states: &[SearchState]) -> Option<bool> {
         let mut found = false;
         for state in start_states {
             self.run(state, &mut |_| {
@@ -198,7 +198,10 @@ impl<'a> Search<'a> {
     }
 
     /// Returns the end states of all linearizations from any of `start_states`, or `None` if the budget runs out.
-    pub fn all_end_states(&mut self, start_states: &[SearchState]) -> Option<Vec<SearchState>> {
+    pub(crate) fn all_end_states(
+        &mut self,
+        start_states: &[SearchState],
+    ) -> Option<Vec<SearchState>> {
         let mut ends: Vec<SearchState> = Vec::new();
         for state in start_states {
             self.run(state, &mut |end| {
@@ -223,7 +226,7 @@ impl<'a> Search<'a> {
     }
 
     /// Returns the operation IDs, in order, of the longest legal sequence that the search built before it backtracked.
-    pub fn longest_linearization(&self) -> Vec<u64> {
+    pub(crate) fn longest_linearization(&self) -> Vec<u64> {
         let id = |op: &OpIndex| self.operation(*op).id;
         self.longest_linearization.iter().map(id).collect()
     }

@@ -20,7 +20,7 @@ pub(super) struct SearchState {
 
 impl SearchState {
     /// Creates a search state in which no operation has been linearized.
-    pub fn new(model: State) -> SearchState {
+    pub(crate) fn new(model: State) -> SearchState {
         SearchState {
             model,
             ..SearchState::default()
@@ -32,7 +32,7 @@ impl SearchState {
     ///
     /// Such writes make a key's version and create revision unpredictable, so the copy doesn't predict them (see
     /// [`State::set_hidden_writes`]).
-    pub fn with_hidden_writes(&self) -> SearchState {
+    pub(crate) fn with_hidden_writes(&self) -> SearchState {
         let mut search_state = self.clone();
         search_state.model.set_hidden_writes(true);
         search_state
@@ -42,7 +42,7 @@ impl SearchState {
     ///
     /// The result numbers the operations of `other` after those of `self`. `completed_len` and `indeterminate_len` are
     /// the numbers of completed and indeterminate operations in `self`'s group.
-    pub fn merge(
+    pub(crate) fn merge(
         &self,
         other: &SearchState,
         completed_len: usize,
@@ -61,7 +61,7 @@ impl SearchState {
 
     /// Updates the indexes in `linearized` after the list of completed operations has changed. `old_indexes[i]` is the
     /// previous index of operation `i`, or `None` if it is new.
-    pub fn reindex_completed(self, old_indexes: &[Option<usize>]) -> SearchState {
+    pub(crate) fn reindex_completed(self, old_indexes: &[Option<usize>]) -> SearchState {
         SearchState {
             linearized: reindex(&self.linearized, old_indexes),
             ..self
@@ -70,7 +70,7 @@ impl SearchState {
 
     /// Updates the indexes in `linearized_indeterminate` after the list of indeterminate operations has changed.
     /// `old_indexes[i]` is the previous index of operation `i`, or `None` if it is new.
-    pub fn reindex_indeterminate(self, old_indexes: &[Option<usize>]) -> SearchState {
+    pub(crate) fn reindex_indeterminate(self, old_indexes: &[Option<usize>]) -> SearchState {
         SearchState {
             linearized_indeterminate: reindex(&self.linearized_indeterminate, old_indexes),
             ..self

@@ -124,11 +124,15 @@ pub(super) mod tests {
     use super::*;
     use bytes::Bytes;
 
-    pub fn write(id: u64, value: &'static str, (called, returned): (u64, u64)) -> Operation {
+    pub(crate) fn write(id: u64, value: &'static str, (called, returned): (u64, u64)) -> Operation {
         put("x", id, value, (called, Some(returned)))
     }
 
-    pub fn read(id: u64, value: Option<&'static str>, (called, returned): (u64, u64)) -> Operation {
+    pub(crate) fn read(
+        id: u64,
+        value: Option<&'static str>,
+        (called, returned): (u64, u64),
+    ) -> Operation {
         get("x", id, value, (called, returned))
     }
 

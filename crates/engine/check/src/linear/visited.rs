@@ -19,7 +19,12 @@ impl VisitedStates {
     /// Returns `false` if an earlier visit had the same `state` and `linearized`, and used only a subset of the
     /// operations in `indeterminate`. That visit had every option that this one has, so this one can't find anything
     /// new.
-    pub fn insert(&mut self, state: &State, linearized: &BitSet, indeterminate: &BitSet) -> bool {
+    pub(crate) fn insert(
+        &mut self,
+        state: &State,
+        linearized: &BitSet,
+        indeterminate: &BitSet,
+    ) -> bool {
         let before = self
             .0
             .entry((state.clone(), linearized.clone()))

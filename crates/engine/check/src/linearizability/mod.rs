@@ -58,7 +58,7 @@ struct PendingCall {
 impl LinearizabilityChecker {
     /// Records whether applying the Raft log entry of `operation` changed any key. This helps to check the operation if
     /// the client gets no response.
-    pub fn on_log_outcome(&mut self, operation: OperationId, outcome: LogOutcome) {
+    pub(crate) fn on_log_outcome(&mut self, operation: OperationId, outcome: LogOutcome) {
         let is_indeterminate = |group: &Arc<KeyGroupHistory>| group.is_indeterminate(operation.0);
         let group = match self.pending_calls.get(&operation) {
             Some(pending) => Some(pending.group),
@@ -72,7 +72,12 @@ impl LinearizabilityChecker {
 
     /// Adds a client's call to the history of the keys that it accesses. Ignores serializable reads, reads of past
     /// revisions and requests that don't access keys.
-    pub fn on_invoke(&mut self, report: &mut Report, operation: OperationId, call: &Arc<Call>) {
+    pub(crate) fn on_invoke(
+        &mut self,
+        report: &mut Report,
+        operation: OperationId,
+        call: &Arc<Call>,
+    ) {
         let Call::Store(request) = &**call else {
             return;
         };
@@ -102,7 +107,7 @@ impl LinearizabilityChecker {
 
     /// Adds a response to the history of the keys that `operation` accessed, and checks that the history is still
     /// linearizable.
-    pub fn on_response(
+    pub(crate) fn on_response(
         &mut self,
         report: &mut Report,
         operation: OperationId,
@@ -134,7 +139,7 @@ impl LinearizabilityChecker {
     /// Records that an operation ended without a response, and checks the history of the keys that it accessed.
     ///
     /// `definite_failure` means that the operation didn't take effect and never will.
-    pub fn on_failure(
+    pub(crate) fn on_failure(
         &mut self,
         report: &mut Report,
         operation: OperationId,

@@ -39,7 +39,7 @@ impl ClientProgram {
     }
 
     /// Returns whether this client process is connected to `member` or is dialing it.
-    pub fn is_connected_or_dialing(&self, member: NodeId) -> bool {
+    pub(crate) fn is_connected_or_dialing(&self, member: NodeId) -> bool {
         self.connections.iter().any(|c| {
             c.member == Some(member)
                 && matches!(c.state, ConnectionState::Ready | ConnectionState::Dialing)
@@ -94,7 +94,7 @@ impl ClientProgram {
     }
 
     /// Marks the connections that were dialing `member` as ready, and sends any queued RPCs.
-    pub fn handle_connection_accepted(&mut self, ctx: &mut ProgramContext, member: NodeId) {
+    pub(crate) fn handle_connection_accepted(&mut self, ctx: &mut ProgramContext, member: NodeId) {
         for connection in &mut self.connections {
             if connection.member == Some(member) && connection.state == ConnectionState::Dialing {
                 connection.state = ConnectionState::Ready;
@@ -105,7 +105,7 @@ impl ClientProgram {
     }
 
     /// Handles a connection to `member` being refused or closed because the member's process isn't serving.
-    pub fn handle_connection_refused_or_closed(
+    pub(crate) fn handle_connection_refused_or_closed(
         &mut self,
         ctx: &mut ProgramContext,
         member: NodeId,

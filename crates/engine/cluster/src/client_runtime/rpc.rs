@@ -180,7 +180,7 @@ impl ClientProgram {
     }
 
     /// Handles the response to an RPC attempt, by either retrying or completing the RPC.
-    pub fn handle_response(
+    pub(crate) fn handle_response(
         &mut self,
         ctx: &mut ProgramContext,
         operation: OperationId,

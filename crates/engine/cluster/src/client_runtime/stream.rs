@@ -76,7 +76,7 @@ impl ClientProgram {
 
     /// Handles the stream message with the sequence number `number`. Ignores duplicates, and treats a gap in the
     /// sequence as a lost connection.
-    pub fn handle_stream_message(
+    pub(crate) fn handle_stream_message(
         &mut self,
         ctx: &mut ProgramContext,
         operation: OperationId,

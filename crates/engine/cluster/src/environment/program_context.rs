@@ -24,7 +24,7 @@ pub(crate) struct ProgramContext<'a> {
 
 impl ProgramContext<'_> {
     /// Records in the trace that a request has completed, as a [`TraceEventKind::Returned`].
-    pub fn emit_returned(&mut self, operation: OperationId, outcome: Outcome) {
+    pub(crate) fn emit_returned(&mut self, operation: OperationId, outcome: Outcome) {
         self.environment.emit(TraceEventKind::Returned {
             operation,
             client: self.client,
@@ -33,7 +33,7 @@ impl ProgramContext<'_> {
     }
 
     /// Records an event of this client process in the trace.
-    pub fn emit(&mut self, event: ProgramEvent) {
+    pub(crate) fn emit(&mut self, event: ProgramEvent) {
         self.environment.emit(TraceEventKind::Ran {
             client: self.client,
             run: self.process_id,
@@ -43,7 +43,7 @@ impl ProgramContext<'_> {
 
     /// Records `response` in the trace as output of this client process. The event is a [`ProgramEvent::Answered`] that
     /// doesn't say which endpoint responded.
-    pub fn emit_response(&mut self, response: CallResponse) {
+    pub(crate) fn emit_response(&mut self, response: CallResponse) {
         let endpoint = String::new();
         self.emit(ProgramEvent::Answered {
             endpoint,
@@ -51,7 +51,7 @@ impl ProgramContext<'_> {
         });
     }
 
-    pub fn send(&mut self, member: NodeId, packet: Packet) {
+    pub(crate) fn send(&mut self, member: NodeId, packet: Packet) {
         self.environment.ensure_client_links(self.client, member);
         let (from, to) = (self.client.into(), member.into());
         self.environment.send(from, to, packet.into());
@@ -59,7 +59,7 @@ impl ProgramContext<'_> {
 
     /// Sets a timer that fires at `at`, or immediately if `at` is in the past. A client that was paused may pass such a
     /// time.
-    pub fn set_timer(&mut self, at: SimTime, timer: ProcessTimer) {
+    pub(crate) fn set_timer(&mut self, at: SimTime, timer: ProcessTimer) {
         let event = ScheduledEvent::ProcessTimer(self.process_id, timer);
         self.environment.queue.schedule(at.max(self.now), event);
     }

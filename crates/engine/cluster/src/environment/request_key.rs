@@ -15,7 +15,7 @@ pub(crate) struct RequestKey {
 }
 
 impl RequestKey {
-    pub fn from_client(operation: OperationId) -> RequestKey {
+    pub(crate) fn from_client(operation: OperationId) -> RequestKey {
         let forwarded_by = None;
         RequestKey {
             operation,
@@ -23,7 +23,7 @@ impl RequestKey {
         }
     }
 
-    pub fn from_packet(packet: &Packet) -> Option<RequestKey> {
+    pub(crate) fn from_packet(packet: &Packet) -> Option<RequestKey> {
         match packet {
             Packet::Request { operation, .. } => Some(RequestKey::from_client(*operation)),
             Packet::Raft(Envelope {

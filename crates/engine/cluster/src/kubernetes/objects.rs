@@ -7,13 +7,14 @@ use std::collections::BTreeMap;
 
 /// The etcd keys of Kubernetes objects. A key that ends in `/` is a prefix for object names.
 pub(crate) mod keys {
-    pub const REGISTRY_PREFIX: &str = "/registry/";
-    pub const DEPLOYMENT: &str = "/registry/deployments/default/shop";
-    pub const ENDPOINT_SLICE: &str = "/registry/endpointslices/default/shop";
-    pub const PODS: &str = "/registry/pods/default/";
-    pub const NODES: &str = "/registry/minions/";
-    pub const NODE_LEASES: &str = "/registry/leases/kube-node-lease/";
-    pub const CONTROLLERS_LEASE: &str = "/registry/leases/kube-system/kube-controller-manager";
+    pub(crate) const REGISTRY_PREFIX: &str = "/registry/";
+    pub(crate) const DEPLOYMENT: &str = "/registry/deployments/default/shop";
+    pub(crate) const ENDPOINT_SLICE: &str = "/registry/endpointslices/default/shop";
+    pub(crate) const PODS: &str = "/registry/pods/default/";
+    pub(crate) const NODES: &str = "/registry/minions/";
+    pub(crate) const NODE_LEASES: &str = "/registry/leases/kube-node-lease/";
+    pub(crate) const CONTROLLERS_LEASE: &str =
+        "/registry/leases/kube-system/kube-controller-manager";
 }
 
 /// A client's view of the Kubernetes objects in etcd. Unknown keys and malformed values are ignored.

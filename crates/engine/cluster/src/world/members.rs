@@ -24,47 +24,47 @@ struct MemberSlot {
 }
 
 impl Members {
-    pub fn get(&self, id: NodeId) -> Option<&Member> {
+    pub(crate) fn get(&self, id: NodeId) -> Option<&Member> {
         let index = self.index_of(id)?;
         Some(&self.slots[index].member)
     }
 
-    pub fn get_mut(&mut self, id: NodeId) -> Option<&mut Member> {
+    pub(crate) fn get_mut(&mut self, id: NodeId) -> Option<&mut Member> {
         let index = self.index_of(id)?;
         Some(&mut self.slots[index].member)
     }
 
     /// Returns all members, sorted by id.
-    pub fn iter(&self) -> impl Iterator<Item = &Member> {
+    pub(crate) fn iter(&self) -> impl Iterator<Item = &Member> {
         self.slots.iter().map(|slot| &slot.member)
     }
 
-    pub fn iter_mut(&mut self) -> impl Iterator<Item = &mut Member> {
+    pub(crate) fn iter_mut(&mut self) -> impl Iterator<Item = &mut Member> {
         self.slots.iter_mut().map(|slot| &mut slot.member)
     }
 
-    pub fn ids(&self) -> impl Iterator<Item = NodeId> {
+    pub(crate) fn ids(&self) -> impl Iterator<Item = NodeId> {
         self.iter().map(Member::id)
     }
 
-    pub fn len(&self) -> usize {
+    pub(crate) fn len(&self) -> usize {
         self.slots.len()
     }
 
     /// Adds a member. Its id must not be in use.
-    pub fn add(&mut self, member: Member) {
+    pub(crate) fn add(&mut self, member: Member) {
         let (id, timer) = (member.id(), None);
         let index = self.ids().take_while(|other| *other < id).count();
         self.slots.insert(index, MemberSlot { member, timer });
     }
 
     /// Returns the member whose Raft timer fires first, with a sort key for comparing that timer with queued events.
-    pub fn earliest_timer(&self) -> Option<(NodeId, EventKey)> {
+    pub(crate) fn earliest_timer(&self) -> Option<(NodeId, EventKey)> {
         self.earliest_timer
     }
 
     /// Clears a member's Raft timer after it has fired.
-    pub fn clear_timer(&mut self, id: NodeId) {
+    pub(crate) fn clear_timer(&mut self, id: NodeId) {
         if let Some(index) = self.index_of(id) {
             self.slots[index].timer = None;
             self.update_earliest_timer();
@@ -75,7 +75,7 @@ impl Members {
     ///
     /// The timer is stored outside the event queue, but must still be ordered against queued events that are due at the
     /// same time. `reserve` returns a sort key from the queue for that purpose.
-    pub fn set_timer(
+    pub(crate) fn set_timer(
         &mut self,
         id: NodeId,
         now: SimTime,

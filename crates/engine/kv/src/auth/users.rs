@@ -57,11 +57,11 @@ impl Default for Auth {
 
 impl User {
     /// Returns whether the user has the `root` role, which allows everything.
-    pub fn is_root(&self) -> bool {
+    pub(crate) fn is_root(&self) -> bool {
         self.has_role(ROOT)
     }
 
-    pub fn has_role(&self, role: &str) -> bool {
+    pub(crate) fn has_role(&self, role: &str) -> bool {
         self.roles.iter().any(|granted| granted == role)
     }
 }

@@ -26,7 +26,7 @@ impl_struct_codec! {
 }
 
 impl EventHistory {
-    pub fn add(&mut self, event: V2Event, removed: Vec<String>) {
+    pub(crate) fn add(&mut self, event: V2Event, removed: Vec<String>) {
         let oldest = oldest_retained_index(event.node.modified_index);
         let entries = Arc::make_mut(&mut self.entries);
         entries.push(Arc::new(HistoryEntry {
@@ -42,7 +42,7 @@ impl EventHistory {
     ///
     /// `since` is the first index to search and `current` is the latest, both values of the v2 store's counter of
     /// changes. Fails if the history no longer reaches back to `since`.
-    pub fn first_event_for_new_watch(
+    pub(crate) fn first_event_for_new_watch(
         &self,
         path: &str,
         recursive: bool,
@@ -65,7 +65,12 @@ impl EventHistory {
     /// As in etcd, changes made while a watch is open follow slightly different rules than the past changes that `scan`
     /// searches when a watch starts. For example, only this method skips hidden descendants, whose names start with
     /// `_`.
-    pub fn next_event(&self, path: &str, recursive: bool, after_index: u64) -> Option<&V2Event> {
+    pub(crate) fn next_event(
+        &self,
+        path: &str,
+        recursive: bool,
+        after_index: u64,
+    ) -> Option<&V2Event> {
         self.find_event(after_index + 1, &|entry| {
             entry.should_notify_watcher(path, recursive)
         })

@@ -37,13 +37,13 @@ impl_struct_codec! {
 
 impl TreeNode {
     /// Returns the last component of the node's path.
-    pub fn name(&self) -> &str {
+    pub(crate) fn name(&self) -> &str {
         self.path.rsplit('/').next().unwrap_or_default()
     }
 
     /// Converts the file or directory to the form used in responses, without its children. `time` is the current time
     /// in microseconds since the Unix epoch, from which the remaining TTL is computed.
-    pub fn to_v2_node(&self, time: u64) -> V2Node {
+    pub(crate) fn to_v2_node(&self, time: u64) -> V2Node {
         V2Node {
             key: self.path.clone(),
             value: (!self.dir).then(|| self.value.clone()),
@@ -73,12 +73,12 @@ pub(super) fn parent_path(path: &str) -> &str {
 }
 
 impl Tree {
-    pub fn get(&self, path: &str) -> Option<&Arc<TreeNode>> {
+    pub(crate) fn get(&self, path: &str) -> Option<&Arc<TreeNode>> {
         self.nodes.get(self.search_path(path).ok()?)
     }
 
     /// Inserts a node, replacing any node with the same path.
-    pub fn insert(&mut self, entry: TreeNode) {
+    pub(crate) fn insert(&mut self, entry: TreeNode) {
         let index = self.search_path(&entry.path);
         let nodes = Arc::make_mut(&mut self.nodes);
         match index {
@@ -88,7 +88,7 @@ impl Tree {
     }
 
     /// Returns all nodes below `path`, at any depth.
-    pub fn descendants(&self, path: &str) -> &[Arc<TreeNode>] {
+    pub(crate) fn descendants(&self, path: &str) -> &[Arc<TreeNode>] {
         let prefix = format!("{path}/");
         let start = self.nodes.partition_point(|entry| entry.path < prefix);
         let rest = &self.nodes[start..];
@@ -97,7 +97,7 @@ impl Tree {
     }
 
     /// Removes the node at `path` and its descendants. Returns the removed paths, with `path` last.
-    pub fn remove(&mut self, path: &str) -> Vec<String> {
+    pub(crate) fn remove(&mut self, path: &str) -> Vec<String> {
         let descendants = self
             .descendants(path)
             .iter()
@@ -113,7 +113,7 @@ impl Tree {
     }
 
     /// Returns the node with the earliest expiration time, or `None` if no node has a TTL.
-    pub fn first_to_expire(&self) -> Option<&Arc<TreeNode>> {
+    pub(crate) fn first_to_expire(&self) -> Option<&Arc<TreeNode>> {
         let expiring = self.nodes.iter().filter(|entry| entry.expiration > 0);
         expiring.min_by_key(|entry| entry.expiration)
     }
@@ -122,7 +122,12 @@ impl Tree {
     /// appear empty unless `recursive` is true.
     ///
     /// `time` is the current time in microseconds since the Unix epoch, from which the remaining TTLs are computed.
-    pub fn list_visible_children(&self, path: &str, recursive: bool, time: u64) -> Vec<V2Node> {
+    pub(crate) fn list_visible_children(
+        &self,
+        path: &str,
+        recursive: bool,
+        time: u64,
+    ) -> Vec<V2Node> {
         let children = self
             .descendants(path)
             .iter()

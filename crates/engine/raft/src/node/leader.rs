@@ -31,17 +31,17 @@ pub(super) struct Leader {
 
 impl Leader {
     #[inline]
-    pub fn progress(&self, id: NodeId) -> Option<&Progress> {
+    pub(crate) fn progress(&self, id: NodeId) -> Option<&Progress> {
         Some(&self.progress[self.progress_position(id)?].1)
     }
 
-    pub fn progress_mut(&mut self, id: NodeId) -> Option<&mut Progress> {
+    pub(crate) fn progress_mut(&mut self, id: NodeId) -> Option<&mut Progress> {
         let position = self.progress_position(id)?;
         Some(&mut self.progress[position].1)
     }
 
     #[inline]
-    pub fn progress_position(&self, id: NodeId) -> Option<usize> {
+    pub(crate) fn progress_position(&self, id: NodeId) -> Option<usize> {
         // Fast path: IDs usually count from 1.
         let position = id.0.wrapping_sub(1) as usize;
         match self.progress.get(position) {

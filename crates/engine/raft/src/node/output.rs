@@ -35,7 +35,7 @@ struct DeferredMessage {
 }
 
 impl Outbox {
-    pub fn new(hard_state: HardState) -> Outbox {
+    pub(crate) fn new(hard_state: HardState) -> Outbox {
         Outbox {
             prev_hard_state: hard_state,
             ..Outbox::default()
@@ -43,17 +43,17 @@ impl Outbox {
     }
 
     /// Returns the commit index as of the last disk write.
-    pub fn written_commit_index(&self) -> Index {
+    pub(crate) fn written_commit_index(&self) -> Index {
         self.prev_hard_state.commit
     }
 
     #[inline]
-    pub fn emit(&mut self, event: Event) {
+    pub(crate) fn emit(&mut self, event: Event) {
         self.events.push(event);
     }
 
     #[inline]
-    pub fn send(&mut self, from: NodeId, to: NodeId, term: Term, message: Message) {
+    pub(crate) fn send(&mut self, from: NodeId, to: NodeId, term: Term, message: Message) {
         let term = Some(term);
         let envelope = || Envelope {
             from,
@@ -66,7 +66,13 @@ impl Outbox {
     }
 
     #[inline]
-    pub fn send_after_sync(&mut self, from: NodeId, to: NodeId, term: Term, message: Message) {
+    pub(crate) fn send_after_sync(
+        &mut self,
+        from: NodeId,
+        to: NodeId,
+        term: Term,
+        message: Message,
+    ) {
         let term = Some(term);
         // Merge the acknowledgements of entries that become durable together (like `processMessages` in etcd's server).
         if let Message::AppendAccepted { match_index } = message

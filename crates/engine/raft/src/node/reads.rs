@@ -48,7 +48,7 @@ struct PendingRead {
 impl ReadQueue {
     /// Returns the round number to put in the next heartbeats: that of the newest read waiting for a quorum, if any.
     /// Once a quorum acknowledges those heartbeats, that read and all earlier ones may be served.
-    pub fn latest_round(&self) -> Option<ReadRound> {
+    pub(crate) fn latest_round(&self) -> Option<ReadRound> {
         self.awaiting_quorum.back().map(|pending| pending.round)
     }
 

@@ -30,7 +30,7 @@ pub(super) struct Timers {
 
 impl Timers {
     /// Restarts the election timer with the current randomized timeout.
-    pub fn restart_election_timer(&mut self) {
+    pub(crate) fn restart_election_timer(&mut self) {
         (self.election_elapsed, self.chosen_timeout) = (0, None);
     }
 

@@ -2,7 +2,7 @@
 
 use super::*;
 
-pub fn both_halves_elect_leaders(options: Options) -> bool {
+pub(crate) fn both_halves_elect_leaders(options: Options) -> bool {
     let mut cluster = Cluster::new(4, options);
     cluster.isolate(&[1, 2]);
     cluster.node(1).campaign();
@@ -11,7 +11,7 @@ pub fn both_halves_elect_leaders(options: Options) -> bool {
     both_lead_same_term(&mut cluster, 1, 3)
 }
 
-pub fn double_vote_elects_two_leaders(options: Options) -> bool {
+pub(crate) fn double_vote_elects_two_leaders(options: Options) -> bool {
     let mut cluster = Cluster::new(3, options);
     cut_both_directions(&mut cluster, 1, 2);
     cluster.node(1).campaign();
@@ -20,7 +20,7 @@ pub fn double_vote_elects_two_leaders(options: Options) -> bool {
     both_lead_same_term(&mut cluster, 1, 2)
 }
 
-pub fn vote_lost_in_crash_elects_two_leaders(options: Options) -> bool {
+pub(crate) fn vote_lost_in_crash_elects_two_leaders(options: Options) -> bool {
     let mut cluster = Cluster::new(3, options);
     cut_both_directions(&mut cluster, 1, 2);
     cluster.node(1).campaign();
@@ -40,7 +40,7 @@ pub fn vote_lost_in_crash_elects_two_leaders(options: Options) -> bool {
     both_lead_same_term(&mut cluster, 1, 2)
 }
 
-pub fn stale_votes_elect_two_leaders(options: Options) -> bool {
+pub(crate) fn stale_votes_elect_two_leaders(options: Options) -> bool {
     let mut cluster = Cluster::new(3, options);
     cluster.node(1).campaign();
     let is_response = |e: &Envelope| matches!(e.message, Message::VoteResponse { .. });
@@ -55,7 +55,7 @@ pub fn stale_votes_elect_two_leaders(options: Options) -> bool {
     both_lead_same_term(&mut cluster, 1, 2)
 }
 
-pub fn member_missing_committed_entry_wins(options: Options) -> bool {
+pub(crate) fn member_missing_committed_entry_wins(options: Options) -> bool {
     let mut cluster = Cluster::new(3, options);
     cluster.elect(1);
     cluster.isolate(&[3]);
@@ -68,7 +68,7 @@ pub fn member_missing_committed_entry_wins(options: Options) -> bool {
     is_leader(&mut cluster, 3)
 }
 
-pub fn stale_leader_keeps_leading(options: Options) -> bool {
+pub(crate) fn stale_leader_keeps_leading(options: Options) -> bool {
     let mut cluster = Cluster::new(3, options);
     cluster.elect(1);
     cluster.isolate(&[1]);
@@ -78,13 +78,13 @@ pub fn stale_leader_keeps_leading(options: Options) -> bool {
     is_leader(&mut cluster, 1)
 }
 
-pub fn split_votes_prevent_election(options: Options) -> bool {
+pub(crate) fn split_votes_prevent_election(options: Options) -> bool {
     let mut cluster = Cluster::new(3, options);
     cluster.tick(300);
     cluster.leader().is_none()
 }
 
-pub fn rejoining_member_disrupts_leader(options: Options) -> bool {
+pub(crate) fn rejoining_member_disrupts_leader(options: Options) -> bool {
     let mut cluster = Cluster::new(3, options);
     cluster.elect(1);
     cluster.isolate(&[3]);
@@ -94,7 +94,7 @@ pub fn rejoining_member_disrupts_leader(options: Options) -> bool {
     cluster.node(2).term() > Term(1) || !is_leader(&mut cluster, 1)
 }
 
-pub fn partially_partitioned_member_disrupts_leader(options: Options) -> bool {
+pub(crate) fn partially_partitioned_member_disrupts_leader(options: Options) -> bool {
     let mut cluster = Cluster::new(3, options);
     cluster.elect(1);
     cluster.cut_links.insert((id(1), id(3)));
@@ -103,7 +103,7 @@ pub fn partially_partitioned_member_disrupts_leader(options: Options) -> bool {
     !is_leader(&mut cluster, 1)
 }
 
-pub fn isolated_leader_keeps_leading(options: Options) -> bool {
+pub(crate) fn isolated_leader_keeps_leading(options: Options) -> bool {
     let mut cluster = Cluster::new(3, options);
     cluster.elect(1);
     cluster.isolate(&[1]);

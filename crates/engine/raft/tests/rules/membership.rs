@@ -20,7 +20,7 @@ fn cluster_with_spare_nodes(options: &Options, voters: u64) -> Cluster {
     cluster
 }
 
-pub fn concurrent_conf_changes_elect_two_leaders(options: Options) -> bool {
+pub(crate) fn concurrent_conf_changes_elect_two_leaders(options: Options) -> bool {
     let mut cluster = cluster_with_spare_nodes(&options, 3);
     cluster.elect(3);
     // Member 1 persists the changes but does not learn that they are committed.
@@ -43,7 +43,7 @@ pub fn concurrent_conf_changes_elect_two_leaders(options: Options) -> bool {
     both_lead_same_term(&mut cluster, 1, 4)
 }
 
-pub fn early_conf_change_loses_committed_entry(options: Options) -> bool {
+pub(crate) fn early_conf_change_loses_committed_entry(options: Options) -> bool {
     let mut cluster = cluster_with_spare_nodes(&options, 4);
     cluster.elect(1);
     cluster.isolate(&[1, 5]);
@@ -68,7 +68,7 @@ pub fn early_conf_change_loses_committed_entry(options: Options) -> bool {
     is_leader(&mut cluster, 1) && cluster.node(1).entry(committed).cloned() != kept
 }
 
-pub fn joint_halves_elect_two_leaders(options: Options) -> bool {
+pub(crate) fn joint_halves_elect_two_leaders(options: Options) -> bool {
     let mut cluster = cluster_with_spare_nodes(&options, 3);
     cluster.elect(1);
     cluster.isolate(&[3]);
@@ -106,7 +106,7 @@ pub fn joint_halves_elect_two_leaders(options: Options) -> bool {
     both_lead_same_term(&mut cluster, 2, 4)
 }
 
-pub fn truncated_conf_change_stays_active(options: Options) -> bool {
+pub(crate) fn truncated_conf_change_stays_active(options: Options) -> bool {
     let mut cluster = Cluster::new(3, options);
     cluster.elect(1);
     cluster.isolate(&[1]);
@@ -119,7 +119,7 @@ pub fn truncated_conf_change_stays_active(options: Options) -> bool {
     cluster.node(1).conf().clone() != cluster.node(2).conf().clone()
 }
 
-pub fn unapplied_conf_change_elects_two_leaders(options: Options) -> bool {
+pub(crate) fn unapplied_conf_change_elects_two_leaders(options: Options) -> bool {
     let mut cluster = cluster_with_spare_nodes(&options, 3);
     cluster.elect(1);
     // Members 4 and 5 are added, one after the other. Member 2 receives all messages but processes nothing.

@@ -2,7 +2,7 @@
 
 use super::*;
 
-pub fn new_leader_serves_stale_read(options: Options) -> bool {
+pub(crate) fn new_leader_serves_stale_read(options: Options) -> bool {
     let mut cluster = Cluster::new(3, options);
     cluster.elect(1);
     cluster.propose(1, "a");
@@ -25,7 +25,7 @@ pub fn new_leader_serves_stale_read(options: Options) -> bool {
     has_stale_read(&mut cluster, 2, 7, 2)
 }
 
-pub fn stale_leader_serves_stale_read(options: Options) -> bool {
+pub(crate) fn stale_leader_serves_stale_read(options: Options) -> bool {
     let mut cluster = Cluster::new(3, options);
     cluster.elect(1);
     cluster.isolate(&[1]);
@@ -46,7 +46,7 @@ fn cluster_with_lease(options: Options) -> Cluster {
     cluster
 }
 
-pub fn expired_lease_serves_stale_read(options: Options) -> bool {
+pub(crate) fn expired_lease_serves_stale_read(options: Options) -> bool {
     let mut cluster = cluster_with_lease(options);
     cluster.isolate(&[1]);
     cluster.tick(9);
@@ -60,7 +60,7 @@ pub fn expired_lease_serves_stale_read(options: Options) -> bool {
     has_stale_read(&mut cluster, 1, 7, 2)
 }
 
-pub fn lease_after_transfer_serves_stale_read(options: Options) -> bool {
+pub(crate) fn lease_after_transfer_serves_stale_read(options: Options) -> bool {
     let mut cluster = cluster_with_lease(options);
     cluster.node(1).transfer_leader(id(2));
     let is_timeout_now = |e: &Envelope| matches!(e.message, Message::TimeoutNow);
@@ -78,7 +78,7 @@ pub fn lease_after_transfer_serves_stale_read(options: Options) -> bool {
     has_stale_read(&mut cluster, 1, 7, 2)
 }
 
-pub fn restarted_voter_causes_stale_read(options: Options) -> bool {
+pub(crate) fn restarted_voter_causes_stale_read(options: Options) -> bool {
     let mut cluster = cluster_with_lease(options);
     // Member 2 hears nothing, while member 3 keeps the lease alive.
     cut_both_directions(&mut cluster, 1, 2);

@@ -2,7 +2,7 @@
 
 use super::*;
 
-pub fn figure_8_loses_committed_entry(options: Options) -> bool {
+pub(crate) fn figure_8_loses_committed_entry(options: Options) -> bool {
     let options = Options {
         rules: options.rules.without(Rule::NoopAtStart),
         ..options
@@ -30,7 +30,7 @@ pub fn figure_8_loses_committed_entry(options: Options) -> bool {
     committed && is_leader(&mut cluster, 5)
 }
 
-pub fn append_violates_log_matching(options: Options) -> bool {
+pub(crate) fn append_violates_log_matching(options: Options) -> bool {
     let mut cluster = Cluster::empty();
     add_member_with_log(&mut cluster, 1, &[1, 2], 2, &options);
     add_member_with_log(&mut cluster, 2, &[1, 1], 2, &options);
@@ -41,7 +41,7 @@ pub fn append_violates_log_matching(options: Options) -> bool {
     same(&mut cluster, 3) && !same(&mut cluster, 2)
 }
 
-pub fn delayed_append_truncates_log(options: Options) -> bool {
+pub(crate) fn delayed_append_truncates_log(options: Options) -> bool {
     let mut cluster = Cluster::new(3, options);
     cluster.elect(1);
     cluster.isolate(&[1, 2]);
@@ -72,7 +72,7 @@ fn append(prev: (u64, u64), entries: &[Entry], commit: u64, term: u64) -> Envelo
     }
 }
 
-pub fn append_commits_stale_entries(options: Options) -> bool {
+pub(crate) fn append_commits_stale_entries(options: Options) -> bool {
     let mut cluster = Cluster::empty();
     add_member_with_log(&mut cluster, 2, &[1, 1, 1], 3, &options);
     // The leader probes at index 1, while its own log is committed up to 3.
@@ -80,7 +80,7 @@ pub fn append_commits_stale_entries(options: Options) -> bool {
     cluster.node(2).commit_index() > Index(1)
 }
 
-pub fn heartbeat_commits_stale_entries(options: Options) -> bool {
+pub(crate) fn heartbeat_commits_stale_entries(options: Options) -> bool {
     let mut cluster = Cluster::empty();
     add_member_with_log(&mut cluster, 1, &[1, 2], 3, &options);
     add_member_with_log(&mut cluster, 2, &[1, 1], 3, &options);
@@ -93,7 +93,7 @@ pub fn heartbeat_commits_stale_entries(options: Options) -> bool {
     cluster.node(2).commit_index() > Index(1)
 }
 
-pub fn delayed_heartbeat_lowers_commit_index(options: Options) -> bool {
+pub(crate) fn delayed_heartbeat_lowers_commit_index(options: Options) -> bool {
     let mut cluster = Cluster::new(3, options);
     cluster.elect(1);
     cluster.node(1).tick(1);
@@ -108,7 +108,7 @@ pub fn delayed_heartbeat_lowers_commit_index(options: Options) -> bool {
     cluster.node(2).commit_index() < before
 }
 
-pub fn delayed_ack_lowers_match_index(options: Options) -> bool {
+pub(crate) fn delayed_ack_lowers_match_index(options: Options) -> bool {
     let mut cluster = Cluster::new(3, options);
     cluster.elect(1);
     cluster.crash(3);
@@ -135,7 +135,7 @@ pub fn delayed_ack_lowers_match_index(options: Options) -> bool {
     cluster.node(1).commit_index() < Index(2)
 }
 
-pub fn learner_acks_commit_entry(options: Options) -> bool {
+pub(crate) fn learner_acks_commit_entry(options: Options) -> bool {
     let mut cluster = Cluster::empty();
     let conf = ConfState {
         learners: vec![id(3), id(4)],
@@ -155,7 +155,7 @@ pub fn learner_acks_commit_entry(options: Options) -> bool {
     cluster.node(1).commit_index() >= Index(2)
 }
 
-pub fn acknowledged_entry_is_lost(options: Options) -> bool {
+pub(crate) fn acknowledged_entry_is_lost(options: Options) -> bool {
     let mut cluster = Cluster::new(3, options);
     cluster.elect(1);
     cluster.auto_sync = false;
@@ -168,7 +168,7 @@ pub fn acknowledged_entry_is_lost(options: Options) -> bool {
     committed && (1..=3).all(|number| cluster.node(number).last_index() < Index(2))
 }
 
-pub fn entry_is_applied_before_persisted(options: Options) -> bool {
+pub(crate) fn entry_is_applied_before_persisted(options: Options) -> bool {
     let mut cluster = Cluster::new(3, options);
     cluster.elect(1);
     cluster.propose(1, "a");
@@ -181,7 +181,7 @@ pub fn entry_is_applied_before_persisted(options: Options) -> bool {
     cluster.node(1).applied_index() > cluster.node(1).persisted_index()
 }
 
-pub fn old_entries_stay_uncommitted(options: Options) -> bool {
+pub(crate) fn old_entries_stay_uncommitted(options: Options) -> bool {
     let mut cluster = Cluster::empty();
     for number in 1..=3 {
         add_member_with_log(&mut cluster, number, &[1, 1], 3, &options);
@@ -191,7 +191,7 @@ pub fn old_entries_stay_uncommitted(options: Options) -> bool {
     cluster.node(1).commit_index() < Index(2)
 }
 
-pub fn delayed_snapshot_lowers_commit_index(options: Options) -> bool {
+pub(crate) fn delayed_snapshot_lowers_commit_index(options: Options) -> bool {
     let mut cluster = Cluster::new(3, options);
     cluster.elect(1);
     cluster.propose(1, "a");

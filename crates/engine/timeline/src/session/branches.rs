@@ -109,7 +109,7 @@ impl Branch {
 }
 
 impl Branches {
-    pub fn new(history: BranchHistory) -> Branches {
+    pub(crate) fn new(history: BranchHistory) -> Branches {
         let first = Branch {
             name: Session::FIRST_BRANCH.to_owned(),
             parent: None,
@@ -127,14 +127,14 @@ impl Branches {
         }
     }
 
-    pub fn current_history(&self) -> &BranchHistory {
+    pub(crate) fn current_history(&self) -> &BranchHistory {
         match &self.by_id[&self.current].content {
             BranchContent::History(history) => history,
             BranchContent::Actions(_) => unreachable!("the current branch has its history"),
         }
     }
 
-    pub fn current_history_mut(&mut self) -> &mut BranchHistory {
+    pub(crate) fn current_history_mut(&mut self) -> &mut BranchHistory {
         match self.by_id.get_mut(&self.current).map(|it| &mut it.content) {
             Some(BranchContent::History(history)) => history,
             _ => unreachable!("the current branch has its history"),
@@ -175,7 +175,7 @@ impl Branches {
     }
 
     /// Adds a branch that forks from the current branch at `fork`, and switches to it.
-    pub fn add_fork(&mut self, history: BranchHistory, fork: Position) {
+    pub(crate) fn add_fork(&mut self, history: BranchHistory, fork: Position) {
         let id = BranchId(self.next_id);
         let branch = Branch {
             name: self.unused_name(),

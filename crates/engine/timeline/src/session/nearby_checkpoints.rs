@@ -19,7 +19,7 @@ pub(super) struct NearbyCheckpoints {
 impl NearbyCheckpoints {
     /// Caches a copy of `state` if its step is a multiple of [`CHECKPOINT_SPACING_STEPS`]. If the cache is full, evicts the
     /// checkpoint furthest from the new one.
-    pub fn maybe_add(&mut self, state: &RunState) {
+    pub(crate) fn maybe_add(&mut self, state: &RunState) {
         let step = state.position().step;
         let index = self.count_until(step);
         let before = index
@@ -44,13 +44,13 @@ impl NearbyCheckpoints {
     }
 
     /// Returns the latest cached checkpoint at or before `target`.
-    pub fn latest_at_or_before(&self, target: SeekTarget) -> Option<&RunState> {
+    pub(crate) fn latest_at_or_before(&self, target: SeekTarget) -> Option<&RunState> {
         let mut checkpoints = self.checkpoints.iter().rev();
         checkpoints.find(|state| target.is_at_or_after(state.position()))
     }
 
     /// Discards the checkpoints after `step`. Call this when the history after `step` changes.
-    pub fn discard_after(&mut self, step: u64) {
+    pub(crate) fn discard_after(&mut self, step: u64) {
         self.checkpoints.truncate(self.count_until(step));
     }
 

@@ -74,7 +74,7 @@ pub(super) struct CertainEntries {
 }
 
 impl CertainEntries {
-    pub fn record(&mut self, at: Position, certain: CertainEntry, world: &World) {
+    pub(crate) fn record(&mut self, at: Position, certain: CertainEntry, world: &World) {
         let Some(member) = world.member(certain.member) else {
             return;
         };
@@ -113,7 +113,7 @@ impl CertainEntries {
 
     /// Returns the outcome of a log entry at position `now`: undecided, certain to survive, or lost. `appended_at` is
     /// the position at which a leader appended the entry.
-    pub fn entry_outcome(
+    pub(crate) fn entry_outcome(
         &self,
         entry: (Index, Term),
         appended_at: Position,
@@ -137,7 +137,7 @@ impl CertainEntries {
     }
 
     /// Returns the highest log index that was impossible to lose at position `at`, or 0 if no entry was.
-    pub fn last_index_at(&self, at: Position) -> Index {
+    pub(crate) fn last_index_at(&self, at: Position) -> Index {
         let last = self
             .logs
             .iter()
@@ -147,7 +147,7 @@ impl CertainEntries {
     }
 
     /// Returns a copy with only the entries that had become impossible to lose at or before `end`.
-    pub fn truncated_to(&self, end: Position) -> CertainEntries {
+    pub(crate) fn truncated_to(&self, end: Position) -> CertainEntries {
         let started = self.logs.iter().filter(|log| log.start <= end);
         let logs = started.map(|log| CertainLog {
             batches: log.batches_until(end).to_vec(),

@@ -127,7 +127,7 @@ pub(super) struct LatencyIndex {
 }
 
 impl LatencyIndex {
-    pub fn from_requests(requests: &[Request]) -> LatencyIndex {
+    pub(crate) fn from_requests(requests: &[Request]) -> LatencyIndex {
         let mut latency_index = LatencyIndex::default();
         for (index, request) in requests.iter().enumerate() {
             latency_index.record(index, request);
@@ -136,7 +136,7 @@ impl LatencyIndex {
     }
 
     /// Records that `request` was sent or has completed. `index` is its index in [`RunSummary::requests`].
-    pub fn record(&mut self, index: usize, request: &Request) {
+    pub(crate) fn record(&mut self, index: usize, request: &Request) {
         match request.class() {
             Some(RequestClass::Waiting) => _ = self.pending_requests.insert(index),
             _ => _ = self.pending_requests.remove(&index),
@@ -152,7 +152,7 @@ impl LatencyIndex {
     ///
     /// Call this when that request is retried, to remove it from the block's `last_attempt_masks`. Just clearing its
     /// bit would be wrong, because other requests may fall into the same latency bucket.
-    pub fn rebuild_block(&mut self, index: usize, requests: &[Request]) {
+    pub(crate) fn rebuild_block(&mut self, index: usize, requests: &[Request]) {
         let block = &mut self.blocks[index / REQUESTS_PER_BLOCK];
         *block = OccupiedLatencyBuckets::default();
         for request in requests[index / REQUESTS_PER_BLOCK * REQUESTS_PER_BLOCK..]

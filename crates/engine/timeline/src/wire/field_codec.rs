@@ -39,11 +39,11 @@ pub(super) struct FieldCodec<'a> {
 }
 
 impl<'a> FieldCodec<'a> {
-    pub fn writer() -> FieldCodec<'a> {
+    pub(crate) fn writer() -> FieldCodec<'a> {
         FieldCodec::default()
     }
 
-    pub fn reader(bytes: &'a [u8]) -> FieldCodec<'a> {
+    pub(crate) fn reader(bytes: &'a [u8]) -> FieldCodec<'a> {
         FieldCodec {
             is_reading: true,
             remaining_input: bytes,
@@ -53,29 +53,29 @@ impl<'a> FieldCodec<'a> {
 
     /// Returns whether the codec is decoding. If so, the `visit_*` methods overwrite their arguments with decoded
     /// values.
-    pub fn is_reading(&self) -> bool {
+    pub(crate) fn is_reading(&self) -> bool {
         self.is_reading
     }
 
     /// Returns the bytes written so far.
-    pub fn into_bytes(self) -> Vec<u8> {
+    pub(crate) fn into_bytes(self) -> Vec<u8> {
         self.output
     }
 
     /// Checks that no error has occurred and that all input has been consumed.
-    pub fn finish(mut self) -> Result<(), OpenError> {
+    pub(crate) fn finish(mut self) -> Result<(), OpenError> {
         self.expect_end();
         self.check_error()
     }
 
     /// Returns the first decoding error so far, if any.
-    pub fn check_error(&self) -> Result<(), OpenError> {
+    pub(crate) fn check_error(&self) -> Result<(), OpenError> {
         self.error.clone().map_or(Ok(()), Err)
     }
 
     /// Records a decoding error and discards the remaining input. Only the first error is kept. Does nothing when
     /// writing, because a writer accepts any value.
-    pub fn fail(&mut self, error: OpenError) {
+    pub(crate) fn fail(&mut self, error: OpenError) {
         if self.is_reading {
             self.error.get_or_insert(error);
             self.remaining_input = &[];
@@ -126,7 +126,7 @@ impl<'a> FieldCodec<'a> {
 
     /// When reading, returns the next field number without consuming it, or 0 at the end of the input. When writing,
     /// returns `field`, the number that the caller is about to write.
-    pub fn peek_field_number(&mut self, field: u32) -> u32 {
+    pub(crate) fn peek_field_number(&mut self, field: u32) -> u32 {
         if !self.is_reading {
             return field;
         }
@@ -139,7 +139,7 @@ impl<'a> FieldCodec<'a> {
         u32::try_from(key >> 3).unwrap_or(0)
     }
 
-    pub fn visit_required_u64(&mut self, field: u32, value: &mut u64) {
+    pub(crate) fn visit_required_u64(&mut self, field: u32, value: &mut u64) {
         if self.visit_field_key(field, WIRE_TYPE_VARINT, true) {
             *value = self.visit_varint(*value);
         } else {
@@ -148,7 +148,7 @@ impl<'a> FieldCodec<'a> {
     }
 
     /// Reads or writes an integer field that is omitted if it equals `default`.
-    pub fn visit_u64_with_default(&mut self, default: u64, field: u32, value: &mut u64) {
+    pub(crate) fn visit_u64_with_default(&mut self, default: u64, field: u32, value: &mut u64) {
         if !self.visit_field_key(field, WIRE_TYPE_VARINT, *value != default) {
             *value = default;
             return;
@@ -160,14 +160,14 @@ impl<'a> FieldCodec<'a> {
     }
 
     /// Reads or writes an integer field that is omitted if it is 0.
-    pub fn visit_u64(&mut self, field: u32, value: &mut u64) {
+    pub(crate) fn visit_u64(&mut self, field: u32, value: &mut u64) {
         self.visit_u64_with_default(0, field, value);
     }
 
     /// Reads or writes an integer field that is omitted if it equals `default`, and returns its value.
     ///
     /// Reading fails if the value doesn't fit in 32 bits. `description` names the field in that error.
-    pub fn visit_usize(
+    pub(crate) fn visit_usize(
         &mut self,
         default: u64,
         field: u32,
@@ -184,12 +184,12 @@ impl<'a> FieldCodec<'a> {
     }
 
     /// Reads or writes a probability in parts per million, such as a network link's loss rate.
-    pub fn visit_ppm(&mut self, field: u32, ppm: &mut u32) {
+    pub(crate) fn visit_ppm(&mut self, field: u32, ppm: &mut u32) {
         *ppm = self.visit_usize(0, field, *ppm as usize, "a message fault probability") as u32;
     }
 
     /// Reads or writes a boolean field that is omitted if it equals `default`.
-    pub fn visit_bool(&mut self, default: bool, field: u32, value: &mut bool) {
+    pub(crate) fn visit_bool(&mut self, default: bool, field: u32, value: &mut bool) {
         let mut number = u64::from(*value);
         self.visit_u64_with_default(u64::from(default), field, &mut number);
         if number > 1 {
@@ -200,14 +200,14 @@ impl<'a> FieldCodec<'a> {
 
     /// Reads or writes a signed integer field that is omitted if it is 0. ZigZag encoding keeps values near 0 short,
     /// whatever their sign.
-    pub fn visit_i64(&mut self, field: u32, value: &mut i64) {
+    pub(crate) fn visit_i64(&mut self, field: u32, value: &mut i64) {
         let mut zigzag = varint::zigzag_encode(*value);
         self.visit_u64(field, &mut zigzag);
         *value = varint::zigzag_decode(zigzag);
     }
 
     /// Reads or writes a bytes field that is omitted if it is empty.
-    pub fn visit_bytes(&mut self, field: u32, bytes: &mut Bytes) {
+    pub(crate) fn visit_bytes(&mut self, field: u32, bytes: &mut Bytes) {
         let original = bytes.clone();
         if !self.visit_field_key(field, WIRE_TYPE_LEN, !original.is_empty()) {
             *bytes = Bytes::new();
@@ -227,7 +227,7 @@ impl<'a> FieldCodec<'a> {
     }
 
     /// Reads or writes a UTF-8 string field that is omitted if it is empty.
-    pub fn visit_string(&mut self, field: u32, text: &mut String) {
+    pub(crate) fn visit_string(&mut self, field: u32, text: &mut String) {
         let mut bytes = Bytes::from(std::mem::take(text));
         self.visit_bytes(field, &mut bytes);
         match String::from_utf8(bytes.into()) {
@@ -238,7 +238,7 @@ impl<'a> FieldCodec<'a> {
 
     /// Reads or writes a nested message, whose fields `visit` handles. A writer emits the message even if it is empty.
     /// A reader treats a missing message as empty.
-    pub fn visit_message(&mut self, field: u32, visit: &mut dyn FnMut(&mut Self)) {
+    pub(crate) fn visit_message(&mut self, field: u32, visit: &mut dyn FnMut(&mut Self)) {
         if self.visit_field_key(field, WIRE_TYPE_LEN, true) {
             self.visit_length_prefixed(visit);
         } else {
@@ -252,7 +252,7 @@ impl<'a> FieldCodec<'a> {
 
     /// Reads or writes a list of nested messages, calling `visit` for each item. A reader decodes each item into a copy
     /// of `blank`, and fails if the list is longer than `limit`.
-    pub fn visit_repeated_message<T: Clone>(
+    pub(crate) fn visit_repeated_message<T: Clone>(
         &mut self,
         field: u32,
         list: &mut Vec<T>,
@@ -278,7 +278,7 @@ impl<'a> FieldCodec<'a> {
     }
 
     /// Reads or writes a packed list of integers. Reading fails if the list exceeds the given limit.
-    pub fn visit_packed_u64(&mut self, field: u32, list: &mut Vec<u64>, limit: ListLimit) {
+    pub(crate) fn visit_packed_u64(&mut self, field: u32, list: &mut Vec<u64>, limit: ListLimit) {
         if !self.visit_field_key(field, WIRE_TYPE_LEN, !list.is_empty()) {
             return;
         }
@@ -300,7 +300,7 @@ impl<'a> FieldCodec<'a> {
     }
 
     /// Reads or writes a length prefix, followed by the payload that `visit` reads or writes.
-    pub fn visit_length_prefixed(&mut self, visit: &mut dyn FnMut(&mut Self)) {
+    pub(crate) fn visit_length_prefixed(&mut self, visit: &mut dyn FnMut(&mut Self)) {
         self.nesting_depth += 1;
         if self.is_reading {
             let length = usize::try_from(self.visit_varint(0)).unwrap_or(usize::MAX);

@@ -20,18 +20,18 @@ use quorum_kv::{Request, ResponseBody};
 use quorum_raft::NodeId;
 
 /// A simulated world together with all trace events that it has emitted.
-pub struct TestCluster {
+pub(crate) struct TestCluster {
     pub world: World,
     pub trace: Vec<TraceEvent>,
 }
 
 impl TestCluster {
     /// Starts a three-member cluster and runs it for a few seconds, with infra1 as the leader.
-    pub fn new() -> TestCluster {
+    pub(crate) fn new() -> TestCluster {
         TestCluster::with_options(WorldOptions::etcd())
     }
 
-    pub fn with_options(options: WorldOptions) -> TestCluster {
+    pub(crate) fn with_options(options: WorldOptions) -> TestCluster {
         let mut etcd = TestCluster {
             world: World::new(options, 7).unwrap(),
             trace: Vec::new(),
@@ -42,37 +42,37 @@ impl TestCluster {
         etcd
     }
 
-    pub fn leader(&self) -> Option<u64> {
+    pub(crate) fn leader(&self) -> Option<u64> {
         self.world.leader().map(|member| member.id().0)
     }
 
-    pub fn act(&mut self, action: Action) {
+    pub(crate) fn act(&mut self, action: Action) {
         self.world.act(action).unwrap();
         self.trace.extend(self.world.take_trace());
     }
 
-    pub fn crash(&mut self, member: u64) {
+    pub(crate) fn crash(&mut self, member: u64) {
         let member = NodeId(member);
         self.act(Action::Crash { member });
     }
 
-    pub fn restart(&mut self, member: u64) {
+    pub(crate) fn restart(&mut self, member: u64) {
         let member = NodeId(member);
         self.act(Action::Restart { member });
     }
 
-    pub fn advance(&mut self, us: u64) {
+    pub(crate) fn advance(&mut self, us: u64) {
         let until = self.world.now().after(us);
         self.world.advance_to(until);
         self.trace.extend(self.world.take_trace());
     }
 
     /// Starts a client program with `members` as its endpoints.
-    pub fn spawn(&mut self, members: &[u64], subcommand: ClientSubcommand) -> ProcessId {
+    pub(crate) fn spawn(&mut self, members: &[u64], subcommand: ClientSubcommand) -> ProcessId {
         self.spawn_program(Program::new(endpoints(members), subcommand))
     }
 
-    pub fn spawn_program(&mut self, program: Program) -> ProcessId {
+    pub(crate) fn spawn_program(&mut self, program: Program) -> ProcessId {
         let process = self.world.next_process_id();
         self.act(Action::Run {
             client: ClientId(0),
@@ -82,7 +82,7 @@ impl TestCluster {
         process
     }
 
-    pub fn program_events(&self, process: ProcessId) -> Vec<ProgramEvent> {
+    pub(crate) fn program_events(&self, process: ProcessId) -> Vec<ProgramEvent> {
         let events = self.trace.iter().filter_map(|event| match &event.fact {
             TraceEventKind::Ran {
                 run: source, event, ..
@@ -93,7 +93,7 @@ impl TestCluster {
     }
 
     /// Runs a client program until it exits. Returns its events and its duration, rounded to seconds.
-    pub fn run_program(&mut self, program: Program) -> (Vec<ProgramEvent>, u64) {
+    pub(crate) fn run_program(&mut self, program: Program) -> (Vec<ProgramEvent>, u64) {
         let began = self.world.now();
         let process = self.spawn_program(program);
         let deadline = began.after(60 * SECOND);
@@ -113,7 +113,7 @@ impl TestCluster {
         (self.program_events(process), (took + SECOND / 2) / SECOND)
     }
 
-    pub fn run(
+    pub(crate) fn run(
         &mut self,
         members: &[u64],
         subcommand: ClientSubcommand,
@@ -122,12 +122,12 @@ impl TestCluster {
     }
 
     /// Makes one call and returns the response or the error message.
-    pub fn call(&mut self, members: &[u64], call: Call) -> Result<CallResponse, String> {
+    pub(crate) fn call(&mut self, members: &[u64], call: Call) -> Result<CallResponse, String> {
         let (events, _) = self.run(members, ClientSubcommand::Call(call));
         single_response(&events)
     }
 
-    pub fn put(
+    pub(crate) fn put(
         &mut self,
         members: &[u64],
         key: &'static str,
@@ -137,11 +137,15 @@ impl TestCluster {
             .map(|_| ())
     }
 
-    pub fn get(&mut self, members: &[u64], key: &'static str) -> Result<Option<String>, String> {
+    pub(crate) fn get(
+        &mut self,
+        members: &[u64],
+        key: &'static str,
+    ) -> Result<Option<String>, String> {
         self.read(members, key, false)
     }
 
-    pub fn read(
+    pub(crate) fn read(
         &mut self,
         members: &[u64],
         key: &'static str,
@@ -151,13 +155,13 @@ impl TestCluster {
         Ok(first_value(&call_response))
     }
 
-    pub fn interrupt(&mut self, process: ProcessId) {
+    pub(crate) fn interrupt(&mut self, process: ProcessId) {
         self.act(Action::Interrupt { run: process });
     }
 }
 
 /// Extracts the response or the error message from the events of a program that made one call.
-pub fn single_response(events: &[ProgramEvent]) -> Result<CallResponse, String> {
+pub(crate) fn single_response(events: &[ProgramEvent]) -> Result<CallResponse, String> {
     match events {
         [
             ProgramEvent::Answered {
@@ -175,7 +179,7 @@ pub fn single_response(events: &[ProgramEvent]) -> Result<CallResponse, String> 
 }
 
 /// Returns the value of the first key in a range response.
-pub fn first_value(call_response: &CallResponse) -> Option<String> {
+pub(crate) fn first_value(call_response: &CallResponse) -> Option<String> {
     let CallResponseBody::Store(response) = &call_response.body else {
         panic!("{call_response:?}");
     };
@@ -186,7 +190,7 @@ pub fn first_value(call_response: &CallResponse) -> Option<String> {
     Some(String::from_utf8_lossy(&first.value).into_owned())
 }
 
-pub fn endpoints(members: &[u64]) -> Vec<String> {
+pub(crate) fn endpoints(members: &[u64]) -> Vec<String> {
     let url = |member: &u64| default_client_url(NodeId(*member)).replace("http://", "");
     members.iter().map(url).collect()
 }

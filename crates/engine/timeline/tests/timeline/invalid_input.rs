@@ -14,7 +14,7 @@ use quorum_timeline::{
 use xxhash_rust::xxh3::xxh3_64;
 
 /// Encodes `body` as base64url text, with `kind` as the version byte and a valid checksum.
-pub fn encode_body(kind: u8, body: &[u8]) -> String {
+pub(crate) fn encode_body(kind: u8, body: &[u8]) -> String {
     let mut bytes = vec![kind];
     bytes.extend(body);
     let checksum = xxh3_64(&bytes).to_le_bytes();
@@ -23,7 +23,7 @@ pub fn encode_body(kind: u8, body: &[u8]) -> String {
 }
 
 /// Decodes base64url text and returns its decompressed body.
-pub fn decode_body(code: &str) -> Vec<u8> {
+pub(crate) fn decode_body(code: &str) -> Vec<u8> {
     let bytes = Base64UrlUnpadded::decode_vec(code).unwrap();
     let body = &bytes[1..bytes.len() - 4];
     match bytes[0] % 2 {

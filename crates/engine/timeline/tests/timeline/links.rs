@@ -22,7 +22,7 @@ use std::fmt::Write;
 use std::path::PathBuf;
 
 /// Returns a session typical of a lesson: five members, default options and thirty actions.
-pub fn lesson_session() -> Session {
+pub(crate) fn lesson_session() -> Session {
     let mut session = session(5, 20);
     session.advance(SECOND);
     for number in 0..22 {
@@ -367,7 +367,7 @@ fn oversized_session_gives_link_too_long_error() {
 }
 
 /// Returns the path and contents of each golden file in `tests/links`.
-pub fn golden_links() -> Vec<(PathBuf, String)> {
+pub(crate) fn golden_links() -> Vec<(PathBuf, String)> {
     let with_text = |path: PathBuf| (path.clone(), files::read(path));
     files::list("links", &["txt"])
         .into_iter()

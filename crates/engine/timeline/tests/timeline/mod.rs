@@ -17,7 +17,7 @@ use quorum_kv::Request;
 use quorum_raft::{Event, NodeId, Role};
 use quorum_timeline::{Position, Session};
 
-pub fn put(member: u64, key: &str, value: &str) -> Action {
+pub(crate) fn put(member: u64, key: &str, value: &str) -> Action {
     Action::Request {
         client: ClientId(0),
         member: NodeId(member),
@@ -25,20 +25,20 @@ pub fn put(member: u64, key: &str, value: &str) -> Action {
     }
 }
 
-pub fn crash(member: u64) -> Action {
+pub(crate) fn crash(member: u64) -> Action {
     Action::Crash {
         member: NodeId(member),
     }
 }
 
-pub fn restart(member: u64) -> Action {
+pub(crate) fn restart(member: u64) -> Action {
     Action::Restart {
         member: NodeId(member),
     }
 }
 
 /// Returns a short run with elections, writes, a partition and a crash.
-pub fn session_with_faults(seed: u64) -> Session {
+pub(crate) fn session_with_faults(seed: u64) -> Session {
     let mut session = session(3, seed);
     session.advance(SECOND / 2);
     session.act(put(1, "name", "joe")).unwrap();
@@ -59,7 +59,7 @@ pub fn session_with_faults(seed: u64) -> Session {
 }
 
 /// Returns whether the event reports that a member became leader.
-pub fn is_election(kind: &TraceEventKind) -> bool {
+pub(crate) fn is_election(kind: &TraceEventKind) -> bool {
     match kind {
         TraceEventKind::Learned { event, .. } => matches!(
             event,
@@ -74,7 +74,7 @@ pub fn is_election(kind: &TraceEventKind) -> bool {
 
 /// The observable state of a session at its playhead, for comparing two sessions or positions.
 #[derive(PartialEq, Eq, Debug)]
-pub struct PlayheadSnapshot {
+pub(crate) struct PlayheadSnapshot {
     position: Position,
     trace_hash: u64,
     event_count: usize,
@@ -82,7 +82,7 @@ pub struct PlayheadSnapshot {
     operations: String,
 }
 
-pub fn playhead_snapshot(session: &Session) -> PlayheadSnapshot {
+pub(crate) fn playhead_snapshot(session: &Session) -> PlayheadSnapshot {
     PlayheadSnapshot {
         position: session.position(),
         trace_hash: session.trace_hash(),

@@ -6,7 +6,7 @@ const SOURCES: &str = concat!(
 );
 
 /// Returns the variant names of the enum `name`, in declaration order.
-pub fn variant_names(name: &str) -> impl Iterator<Item = &'static str> {
+pub(crate) fn variant_names(name: &str) -> impl Iterator<Item = &'static str> {
     let begin = format!("pub enum {name} {{\n");
     let (_, rest) = SOURCES.split_once(&begin).expect(name);
     let (body, _) = rest.split_once("\n}").expect(name);
@@ -16,7 +16,7 @@ pub fn variant_names(name: &str) -> impl Iterator<Item = &'static str> {
 }
 
 /// Returns the first word of a line of code or of a `Debug` string.
-pub fn first_word(line: &str) -> Option<&str> {
+pub(crate) fn first_word(line: &str) -> Option<&str> {
     line.split(|c: char| !c.is_alphanumeric()).next()
 }
 

@@ -1,7 +1,7 @@
 //! Finds the changes that an FAQ animation shows between two frames.
 
 use super::scene::{Change, ClientOutcome, ClusterState, FaqMember, FaqRole, NonCrashFault};
-pub use quorum_view::wording::labels::client_letter;
+pub(crate) use quorum_view::wording::labels::client_letter;
 use quorum_view::{BallotView, CellState, Frame, LogRow, MemberView, OutcomeView, RoleView};
 
 const MAX_WRITES_SHOWN: usize = 2;

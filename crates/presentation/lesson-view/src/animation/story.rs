@@ -19,7 +19,7 @@ use quorum_lessons::Lesson;
 use quorum_script::Failure;
 use quorum_timeline::Saved;
 use quorum_view::MessageShape;
-pub use quorum_view::wording::labels::client_letter;
+pub(crate) use quorum_view::wording::labels::client_letter;
 
 /// The row that starts each scene in the output of [`animation_rows`].
 pub const SCENE_HEADER: &str = "0 scene\n";

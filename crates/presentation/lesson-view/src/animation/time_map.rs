@@ -17,7 +17,10 @@ const MAX_SCENE_MS: u64 = 6_000;
 pub(super) struct TimeMap(Vec<(SimTime, u64)>);
 
 impl TimeMap {
-    pub fn new(changes: impl Iterator<Item = SimTime>, flights: &[InFlightMessageView]) -> TimeMap {
+    pub(crate) fn new(
+        changes: impl Iterator<Item = SimTime>,
+        flights: &[InFlightMessageView],
+    ) -> TimeMap {
         let ends = flights
             .iter()
             .flat_map(|flight| [flight.sent, flight.arrives]);
@@ -49,7 +52,7 @@ impl TimeMap {
         TimeMap(points)
     }
 
-    pub fn animation_ms(&self, time: SimTime) -> u64 {
+    pub(crate) fn animation_ms(&self, time: SimTime) -> u64 {
         let found = self.0.binary_search_by_key(&time, |(time, _)| *time);
         found.map_or(0, |index| self.0[index].1)
     }

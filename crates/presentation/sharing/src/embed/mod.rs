@@ -200,7 +200,7 @@ pub fn iframe_snippet(url: &str, title: &str, width: u32, height: u32) -> String
 }
 
 /// The file name of the image that an [`EmbedFormat::Markdown`] snippet refers to.
-pub const POSTER_FILE_NAME: &str = "quorum.svg";
+pub(crate) const POSTER_FILE_NAME: &str = "quorum.svg";
 
 /// The characters that are percent-encoded in a query parameter's value.
 const QUERY_ESCAPE_SET: &AsciiSet = &NON_ALPHANUMERIC

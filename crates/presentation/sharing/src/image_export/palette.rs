@@ -37,7 +37,7 @@ pub(super) struct Quantizer {
 
 impl Quantizer {
     /// Builds the palette for runs of equal pixels, each given as its colour and its length.
-    pub fn palette(&mut self, runs: impl Iterator<Item = (Rgb, usize)>) -> Palette {
+    pub(crate) fn palette(&mut self, runs: impl Iterator<Item = (Rgb, usize)>) -> Palette {
         let mut histogram: FxHashMap<Rgb, Usage> = FxHashMap::default();
         for (colour, length) in runs {
             if length >= MIN_FLAT_RUN && self.flat_colours.len() < MAX_KNOWN_FLAT_COLOURS {
@@ -62,7 +62,7 @@ impl Quantizer {
 
 impl Palette {
     /// Returns the index in `colours` that stands for a colour of the runs.
-    pub fn index_of(&self, colour: Rgb) -> u8 {
+    pub(crate) fn index_of(&self, colour: Rgb) -> u8 {
         self.indexes[&colour]
     }
 

@@ -3,7 +3,7 @@
 use super::alt_text::join_captions;
 use quorum_base::escape_markup;
 use quorum_view::stage::geometry::format_coord;
-pub use quorum_view::wording::direction::{RIGHT_TO_LEFT_ISOLATE, is_right_to_left};
+pub(crate) use quorum_view::wording::direction::{RIGHT_TO_LEFT_ISOLATE, is_right_to_left};
 
 const MARGIN_PX: f64 = 24.0;
 /// The font size of a storyboard caption, in pixels.

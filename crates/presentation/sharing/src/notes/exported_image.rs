@@ -56,7 +56,12 @@ pub(super) struct EarlierExport<'a> {
 impl<'a> EarlierExport<'a> {
     /// Returns `None` if `block` has never been exported. `folder` is the file's own image folder, and `title` the
     /// block's title or the stem made of it.
-    pub fn find(text: &'a str, block: &'a CodeBlock, folder: &str, title: &str) -> Option<Self> {
+    pub(crate) fn find(
+        text: &'a str,
+        block: &'a CodeBlock,
+        folder: &str,
+        title: &str,
+    ) -> Option<Self> {
         let start = block.details_offset? + DETAILS_START.len();
         let value = text[start..block.range.start]
             .strip_prefix("=\"")
@@ -90,7 +95,7 @@ impl<'a> EarlierExport<'a> {
     }
 
     /// Returns the bytes of the image's alt text, unless the author may have written it.
-    pub fn replaceable_alt(&self, new_alt: &str) -> Option<Range<usize>> {
+    pub(crate) fn replaceable_alt(&self, new_alt: &str) -> Option<Range<usize>> {
         let (range, alt) = self.image?.alt.as_ref()?;
         let is_generated = self
             .hashes
@@ -99,7 +104,7 @@ impl<'a> EarlierExport<'a> {
     }
 
     /// Returns whether the image keeps an alt text that may describe another script than the one that `new_alt` does.
-    pub fn keeps_outdated_alt(&self, new_alt: &str) -> bool {
+    pub(crate) fn keeps_outdated_alt(&self, new_alt: &str) -> bool {
         self.image.is_some_and(|it| it.alt.is_some())
             && self.replaceable_alt(new_alt).is_none()
             && self

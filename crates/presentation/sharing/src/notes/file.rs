@@ -74,8 +74,8 @@ pub struct NotesFile {
 }
 
 impl NotesFile {
-    pub const MAX_BYTES: usize = 2_000_000;
-    pub const MAX_BLOCKS: usize = 100;
+    pub(crate) const MAX_BYTES: usize = 2_000_000;
+    pub(crate) const MAX_BLOCKS: usize = 100;
 
     /// Returns whether a file with this name is Markdown.
     pub fn has_markdown_name(name: &str) -> bool {

@@ -15,7 +15,7 @@ use quorum_timeline::{MarkerKind, MemberStatus, Session};
 
 /// The wall-clock time for which playback holds still after a commit or an election win.
 pub const KEY_EVENT_PAUSE_US: u64 = 800_000;
-/// The maximum number of simulation steps that [`next_speed_change_time`] looks ahead.
+/// The maximum number of simulation steps that [`SpeedInputs::next_change_time`] looks ahead.
 const LOOK_AHEAD_STEPS: u64 = 400;
 
 /// A playback speed that the automatic speed control can choose.
@@ -68,13 +68,8 @@ pub struct SpeedInputs {
 }
 
 impl SpeedInputs {
-    /// Captures the speed-related state of the cluster at the session's current playback position.
-    pub fn from_session(session: &Session) -> SpeedInputs {
-        SpeedInputs::in_scenario(session, None)
-    }
-
-    /// Does the same as [`Self::from_session`], for a run that may be a scenario with steps that show heartbeats.
-    pub fn in_scenario(session: &Session, steps: Option<&HeartbeatSteps>) -> SpeedInputs {
+    /// Captures the speed-related state at the playhead. `steps` are those of a scenario that show heartbeats.
+    pub fn new(session: &Session, steps: Option<&HeartbeatSteps>) -> SpeedInputs {
         let world = session.world();
         let heartbeats_until = steps
             .and_then(|it| it.shown_until(session))
@@ -97,7 +92,8 @@ impl SpeedInputs {
         self.speed
     }
 
-    /// Does the same as [`next_speed_change_time`]. The inputs must be those of `session`.
+    /// Returns the next time within `us` microseconds at which playback changes speed or pauses briefly.
+    /// The inputs must be those of `session`.
     pub fn next_change_time(&self, session: &Session, us: u64) -> Option<SimTime> {
         if is_under_steady_load(session) {
             return None;
@@ -138,11 +134,6 @@ impl SpeedInputs {
 /// a fixed speed instead of changing speed for every request.
 pub fn is_under_steady_load(session: &Session) -> bool {
     has_workload(session.world()) && session.summary().outage_at(session.position()).is_none()
-}
-
-/// Returns the next time within `us` microseconds at which playback changes speed or pauses briefly.
-pub fn next_speed_change_time(session: &Session, us: u64) -> Option<SimTime> {
-    SpeedInputs::from_session(session).next_change_time(session, us)
 }
 
 /// Returns whether `action`, which was just applied, may cut a leader off from its quorum. Playback then stays slow for

@@ -18,7 +18,7 @@ pub(crate) struct PutEntry {
 }
 
 impl PutEntry {
-    pub fn from_entry(entry: &Entry, key: &str) -> Option<PutEntry> {
+    pub(crate) fn from_entry(entry: &Entry, key: &str) -> Option<PutEntry> {
         let Payload::Command(data) = &entry.payload else {
             return None;
         };

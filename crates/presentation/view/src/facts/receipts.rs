@@ -48,17 +48,17 @@ pub(crate) fn recent_receipts(session: &Session, window_us: u64) -> Vec<Receipt<
 }
 
 impl Receipt<'_> {
-    pub fn has_event(&self, test: fn(&Event) -> bool) -> bool {
+    pub(crate) fn has_event(&self, test: fn(&Event) -> bool) -> bool {
         self.events.iter().any(|it| test(it))
     }
 
     /// Returns whether the receiver rejected AppendEntries for its log, and not for its term.
-    pub fn is_rejected(&self) -> bool {
+    pub(crate) fn is_rejected(&self) -> bool {
         self.has_event(|it| matches!(it, Event::AppendRefused { .. }))
     }
 
     /// Returns the first and the last index that the receiver deleted.
-    pub fn truncation(&self) -> Option<(Index, Index)> {
+    pub(crate) fn truncation(&self) -> Option<(Index, Index)> {
         self.events.iter().find_map(|it| match **it {
             Event::Truncated { from, to } => Some((from, to)),
             _ => None,
@@ -66,7 +66,7 @@ impl Receipt<'_> {
     }
 
     /// Returns the receiver's new commit index, if it changed.
-    pub fn commit(&self) -> Option<Index> {
+    pub(crate) fn commit(&self) -> Option<Index> {
         self.events.iter().find_map(|it| match **it {
             Event::Committed { index } => Some(index),
             _ => None,
@@ -74,7 +74,7 @@ impl Receipt<'_> {
     }
 
     /// Returns the receiver's decision on a request for its vote or pre-vote.
-    pub fn verdict(&self) -> Option<VoteVerdict> {
+    pub(crate) fn verdict(&self) -> Option<VoteVerdict> {
         self.events.iter().find_map(|it| match **it {
             Event::VoteGranted { .. } => Some(VoteVerdict::Granted),
             Event::VoteRefused { reason, .. } => Some(VoteVerdict::Refused(reason)),

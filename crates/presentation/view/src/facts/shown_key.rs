@@ -40,7 +40,7 @@ impl ShownKey {
     }
 
     /// Does the same as [`ShownKey::update`], but also switches to a key that the user reads.
-    pub fn update_with_reads(&mut self, session: &Session) {
+    pub(crate) fn update_with_reads(&mut self, session: &Session) {
         self.follow(session, true);
     }
 

@@ -64,7 +64,7 @@ impl WriteState {
         matches!(self, WriteState::Committed | WriteState::CommittedLate)
     }
 
-    pub fn tone(self) -> WriteTone {
+    pub(crate) fn tone(self) -> WriteTone {
         match self {
             WriteState::Sending | WriteState::Replicating => WriteTone::Neutral,
             WriteState::Committed | WriteState::CommittedLate => WriteTone::Good,
@@ -83,7 +83,7 @@ pub(crate) struct EntryId {
 }
 
 impl EntryId {
-    pub fn new(entry: &Entry) -> EntryId {
+    pub(crate) fn new(entry: &Entry) -> EntryId {
         EntryId {
             index: entry.index,
             term: entry.term,
@@ -92,7 +92,10 @@ impl EntryId {
     }
 
     /// Returns a write's entry and its outcome, or `None` if no leader has appended the write by the playhead.
-    pub fn of_write(session: &Session, write: OperationId) -> Option<(EntryId, EntryOutcome)> {
+    pub(crate) fn of_write(
+        session: &Session,
+        write: OperationId,
+    ) -> Option<(EntryId, EntryOutcome)> {
         let outcome = session.summary().write_outcome(write, session.position())?;
         let (index, term) = session.summary().entry_for_write(write)?;
         Some((
@@ -106,7 +109,7 @@ impl EntryId {
     }
 
     /// Returns the members whose log contains the entry, including crashed ones.
-    pub fn holders(self, world: &World) -> impl Iterator<Item = &Member> {
+    pub(crate) fn holders(self, world: &World) -> impl Iterator<Item = &Member> {
         let has_entry = move |member: &&Member| {
             log_entry(member, self.index).is_some_and(|it| it.term == self.term)
         };
@@ -114,20 +117,20 @@ impl EntryId {
     }
 
     /// Returns the highest-term leader whose log contains the entry.
-    pub fn leader(self, world: &World) -> Option<&Node> {
+    pub(crate) fn leader(self, world: &World) -> Option<&Node> {
         let leaders =
             running_nodes(world).filter(|node| node.role() == Role::Leader && self.is_in(node));
         leaders.max_by_key(|node| node.term())
     }
 
     /// Returns the leader that appended the entry, unless it has lost its role or a later leader has the entry.
-    pub fn original_leader(self, world: &World) -> Option<&Node> {
+    pub(crate) fn original_leader(self, world: &World) -> Option<&Node> {
         self.leader(world).filter(|node| node.term() == self.term)
     }
 
     /// Returns the members known to have persisted the entry. While its leader is in office, those are the members that
     /// have acknowledged it.
-    pub fn replicas(self, world: &World) -> Vec<NodeId> {
+    pub(crate) fn replicas(self, world: &World) -> Vec<NodeId> {
         if let Some(leader) = self.original_leader(world) {
             return acked_members(leader, self.index);
         }
@@ -142,7 +145,7 @@ impl EntryId {
     }
 
     /// Returns the sender and receiver of each in-flight message that carries the entry.
-    pub fn links_in_flight(self, world: &World) -> impl Iterator<Item = (NodeId, NodeId)> {
+    pub(crate) fn links_in_flight(self, world: &World) -> impl Iterator<Item = (NodeId, NodeId)> {
         let is_same = move |entry: &Entry| (entry.index, entry.term) == (self.index, self.term);
         world
             .messages_in_flight()

@@ -100,7 +100,7 @@ pub(crate) struct CastVote {
 
 impl CastVote {
     /// Returns the vote in a trace event, if any. Becoming a candidate counts as voting for oneself.
-    pub fn from_event(kind: &TraceEventKind) -> Option<CastVote> {
+    pub(crate) fn from_event(kind: &TraceEventKind) -> Option<CastVote> {
         let TraceEventKind::Learned { member, event } = kind else {
             return None;
         };

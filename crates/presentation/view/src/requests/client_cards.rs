@@ -14,7 +14,7 @@ use std::iter::once;
 /// The ids of the playground's two clients: A (shown on the left) and B (shown on the right).
 pub const CLIENT_IDS: [ClientId; 2] = [ClientId(0), ClientId(1)];
 /// The maximum length of a value, in characters. It keeps a simulation run small enough to share as a link.
-pub const MAX_VALUE_CHARS: usize = 1_000;
+pub(crate) const MAX_VALUE_CHARS: usize = 1_000;
 const MAX_KEY_CHARS: usize = 200;
 
 /// The values that prefill each client's input field, in order.
@@ -274,7 +274,11 @@ fn response_tone(request: &RequestView) -> WriteTone {
 
 /// Returns the member that a client of `from` reconnects to, if `from` is down: the closest running member in the cluster
 /// diagram that is on the same side of any partition. `avoided` is the last choice.
-pub fn failover_target(world: &World, from: NodeId, avoided: Option<NodeId>) -> Option<NodeId> {
+pub(crate) fn failover_target(
+    world: &World,
+    from: NodeId,
+    avoided: Option<NodeId>,
+) -> Option<NodeId> {
     if is_running(world, from) {
         return None;
     }

@@ -21,7 +21,11 @@ pub struct WriteTracker {
 
 impl WriteTracker {
     /// Builds a [`WriteView`] for each operation in `writes`. A view's `value` is empty unless the operation is a put.
-    pub fn write_views(&mut self, session: &Session, writes: Vec<&Operation>) -> Vec<WriteView> {
+    pub(crate) fn write_views(
+        &mut self,
+        session: &Session,
+        writes: Vec<&Operation>,
+    ) -> Vec<WriteView> {
         if writes.is_empty() {
             return Vec::new();
         }

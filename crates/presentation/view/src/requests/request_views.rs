@@ -116,7 +116,7 @@ impl ReadView {
     }
 
     /// Returns the value that was read, or else the reason why there is none.
-    pub fn result_text(&self) -> &str {
+    pub(crate) fn result_text(&self) -> &str {
         match &self.result {
             Some(result) => result.value.as_deref().unwrap_or(tr!("response.not-found")),
             None => self.response.text(),
@@ -127,7 +127,7 @@ impl ReadView {
         self.result.as_ref().is_some_and(|it| it.is_stale)
     }
 
-    pub fn tone(&self) -> WriteTone {
+    pub(crate) fn tone(&self) -> WriteTone {
         match self.response {
             Response::Waiting => WriteTone::Neutral,
             Response::Ok(_) if !self.is_stale() => WriteTone::Good,

@@ -54,7 +54,7 @@ impl WriteView {
     }
 
     /// Returns the write as `name = ann` or `del name`.
-    pub fn command(&self) -> String {
+    pub(crate) fn command(&self) -> String {
         if self.is_delete {
             format!("del {}", self.key)
         } else {
@@ -63,7 +63,7 @@ impl WriteView {
     }
 
     /// Returns [`Self::command`], or only the value if the key goes without saying.
-    pub fn short_command(&self) -> String {
+    pub(crate) fn short_command(&self) -> String {
         if can_omit_key(&self.key, &self.value) {
             self.value.clone()
         } else {
@@ -71,7 +71,7 @@ impl WriteView {
         }
     }
 
-    pub fn state_text(&self) -> &'static str {
+    pub(crate) fn state_text(&self) -> &'static str {
         let timed_out = self.response == Response::TimedOut;
         tr(match self.state {
             WriteState::Sending => key!("writes.sending"),
@@ -139,7 +139,7 @@ impl Response {
         }
     }
 
-    pub fn text(self) -> &'static str {
+    pub(crate) fn text(self) -> &'static str {
         tr(match self {
             Response::Waiting => key!("response.waiting"),
             Response::Ok(_) => key!("response.ok"),

@@ -22,7 +22,7 @@ use quorum_timeline::Session;
 use quorum_words::tr;
 
 /// The maximum number of columns in the grid of members' Raft logs. The grid shows the latest indexes, one per column.
-pub const LOG_COLUMNS: u64 = 100;
+pub(crate) const LOG_COLUMNS: u64 = 100;
 
 /// Builds the view model of the cluster at the playhead.
 pub fn frame(session: &Session) -> Frame {

@@ -30,7 +30,7 @@ impl StyledText {
     }
 
     /// Returns `text` with the parts between two `**` emphasized.
-    pub fn with_emphasis(text: &str) -> StyledText {
+    pub(crate) fn with_emphasis(text: &str) -> StyledText {
         let mut styled = StyledText::default();
         styled.push_with_emphasis(text);
         styled
@@ -133,7 +133,7 @@ impl StyledText {
         }
     }
 
-    pub fn push_with_emphasis(&mut self, text: &str) {
+    pub(crate) fn push_with_emphasis(&mut self, text: &str) {
         self.push_delimited(text, "**", TextStyle::Emphasis);
     }
 
@@ -145,7 +145,7 @@ impl StyledText {
         }
     }
 
-    pub fn push(&mut self, text: &str, style: TextStyle) {
+    pub(crate) fn push(&mut self, text: &str, style: TextStyle) {
         self.0.extend(
             text.chars()
                 .map(|it| (if it.is_control() { ' ' } else { it }, style)),

@@ -12,7 +12,7 @@ use quorum_sim::{FlightId, SimTime};
 use quorum_timeline::Session;
 
 /// Performs an action that must be rejected, checks that the session doesn't advance, and returns the error.
-pub fn expect_error(session: &mut Session, action: Action) -> ActionError {
+pub(crate) fn expect_error(session: &mut Session, action: Action) -> ActionError {
     let before = (session.steps(), session.now());
     let error = session.act(action).expect_err("the action must fail");
     assert!(error.to_string().len() > 10, "{error}");
@@ -20,34 +20,34 @@ pub fn expect_error(session: &mut Session, action: Action) -> ActionError {
     error
 }
 
-pub fn role(session: &Session, id: NodeId) -> Option<Role> {
+pub(crate) fn role(session: &Session, id: NodeId) -> Option<Role> {
     Some(member(session, id).server()?.node().role())
 }
 
-pub fn term(session: &Session, id: NodeId) -> u64 {
+pub(crate) fn term(session: &Session, id: NodeId) -> u64 {
     member(session, id).server().unwrap().node().term().0
 }
 
-pub fn stored_value(session: &Session, id: NodeId) -> Option<String> {
+pub(crate) fn stored_value(session: &Session, id: NodeId) -> Option<String> {
     let store = member(session, id).server()?.store();
     let kv = store.get(b"name")?;
     Some(String::from_utf8_lossy(&kv.value).into_owned())
 }
 
 /// Returns the trace events at or after `since`.
-pub fn events_since(session: &Session, since: SimTime) -> Vec<(SimTime, TraceEventKind)> {
+pub(crate) fn events_since(session: &Session, since: SimTime) -> Vec<(SimTime, TraceEventKind)> {
     let events = session.trace().iter().filter(|event| event.time >= since);
     events
         .map(|event| (event.time, event.fact.clone()))
         .collect()
 }
 
-pub fn link(from: NodeId, to: NodeId) -> (Address, Address) {
+pub(crate) fn link(from: NodeId, to: NodeId) -> (Address, Address) {
     (Address::Member(from), Address::Member(to))
 }
 
 /// Counts the messages sent on a link at or after `since` that were delivered, and those lost for the reason `why`.
-pub fn delivered_and_lost(
+pub(crate) fn delivered_and_lost(
     session: &Session,
     since: SimTime,
     ends: (Address, Address),
@@ -75,7 +75,7 @@ pub fn delivered_and_lost(
 }
 
 /// Steps the simulation until a message that isn't held is in flight on the link, and returns its ID.
-pub fn next_in_flight(session: &mut Session, ends: (Address, Address)) -> FlightId {
+pub(crate) fn next_in_flight(session: &mut Session, ends: (Address, Address)) -> FlightId {
     for _ in 0..10_000 {
         let flight = session
             .world()
@@ -90,7 +90,7 @@ pub fn next_in_flight(session: &mut Session, ends: (Address, Address)) -> Flight
     panic!("no message was sent on the link");
 }
 
-pub fn delivered_at(session: &Session, id: FlightId) -> Option<SimTime> {
+pub(crate) fn delivered_at(session: &Session, id: FlightId) -> Option<SimTime> {
     let events = events_since(session, SimTime::ZERO);
     events.into_iter().find_map(|(time, kind)| match kind {
         TraceEventKind::Delivered { flight, .. } if flight == id => Some(time),
@@ -98,7 +98,7 @@ pub fn delivered_at(session: &Session, id: FlightId) -> Option<SimTime> {
     })
 }
 
-pub fn loss_reason(session: &Session, id: FlightId) -> Option<LossReason> {
+pub(crate) fn loss_reason(session: &Session, id: FlightId) -> Option<LossReason> {
     let events = events_since(session, SimTime::ZERO);
     events.into_iter().find_map(|(_, kind)| match kind {
         TraceEventKind::Lost { flight, reason, .. } if flight == id => Some(reason),

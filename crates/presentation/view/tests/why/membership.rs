@@ -9,7 +9,7 @@ use quorum_cluster::{
 use quorum_raft::NodeId;
 use quorum_timeline::Session;
 use quorum_view::inspector::why::{Topic, explain};
-use quorum_view::timeline::{Window, timeline};
+use quorum_view::timeline::Window;
 use quorum_view::{Names, frame};
 
 /// Returns a cluster whose members have been connected long enough to allow a membership change, and its leader.
@@ -148,7 +148,8 @@ fn member_removed_while_down_is_hidden() {
     };
     assert_eq!(shown(&session), others(&session, &[gone]));
     let lane = |session: &Session| {
-        let view = timeline(session, Window::full(session.end().time), 1_000);
+        let view =
+            <dyn quorum_view::Scene>::timeline(session, Window::full(session.end().time), 1_000);
         let lane = view.lanes.into_iter().find(|lane| lane.member == gone);
         lane.unwrap().bars.last().unwrap().to
     };

@@ -17,7 +17,7 @@ use quorum_timeline::Session;
 use quorum_view::Names;
 use quorum_view::inspector::why::{Explanation, Reason, Topic};
 
-pub fn run_until(
+pub(crate) fn run_until(
     session: &mut Session,
     label: &str,
     pred: impl Fn(&TraceEvent) -> bool,
@@ -34,13 +34,13 @@ pub fn run_until(
     panic!("timed out waiting for: {label}");
 }
 
-pub fn last_entry(session: &Session, member: NodeId) -> (Index, Term) {
+pub(crate) fn last_entry(session: &Session, member: NodeId) -> (Index, Term) {
     let node = session.world().member(member).unwrap().server().unwrap();
     let last = node.node().last_index();
     (last, node.node().term_at(last).unwrap())
 }
 
-pub fn question_text(why: &Explanation) -> String {
+pub(crate) fn question_text(why: &Explanation) -> String {
     Names::default().plain_text(&why.question)
 }
 
@@ -48,17 +48,17 @@ fn reason_text(reason: &Reason) -> String {
     Names::default().plain_text(&reason.text)
 }
 
-pub fn reason_texts(why: &Explanation) -> Vec<String> {
+pub(crate) fn reason_texts(why: &Explanation) -> Vec<String> {
     why.reasons.iter().map(reason_text).collect()
 }
 
 /// Returns the first reason that contains `text`.
-pub fn find_reason<'a>(why: &'a Explanation, text: &str) -> Option<&'a Reason> {
+pub(crate) fn find_reason<'a>(why: &'a Explanation, text: &str) -> Option<&'a Reason> {
     why.reasons.iter().find(|r| reason_text(r).contains(text))
 }
 
 /// Asserts that a reason contains `text` and that its position, if any, is that of a trace event.
-pub fn assert_says(session: &Session, why: &Explanation, text: &str) {
+pub(crate) fn assert_says(session: &Session, why: &Explanation, text: &str) {
     let found = find_reason(why, text);
     let reason = found.unwrap_or_else(|| panic!("missing: {text}\n{:#?}", reason_texts(why)));
     if let Some(at) = reason.at {
@@ -69,13 +69,13 @@ pub fn assert_says(session: &Session, why: &Explanation, text: &str) {
 }
 
 /// Like [`assert_says`], but also requires the reason to have a position, and returns its step.
-pub fn linked_step(session: &Session, why: &Explanation, text: &str) -> u64 {
+pub(crate) fn linked_step(session: &Session, why: &Explanation, text: &str) -> u64 {
     assert_says(session, why, text);
     let at = find_reason(why, text).unwrap().at;
     at.unwrap_or_else(|| panic!("no position: {text}")).step
 }
 
-pub fn assert_rule(why: &Explanation, rule: Rule) {
+pub(crate) fn assert_rule(why: &Explanation, rule: Rule) {
     let info = rule.info();
     let shown = why.rule.as_ref().expect("a rule");
     assert_eq!(
@@ -85,13 +85,13 @@ pub fn assert_rule(why: &Explanation, rule: Rule) {
 }
 
 /// Returns the simulation steps that an explanation's reasons link to.
-pub fn linked_steps(why: &Explanation) -> Vec<u64> {
+pub(crate) fn linked_steps(why: &Explanation) -> Vec<u64> {
     let positions = why.reasons.iter().filter_map(|reason| reason.at);
     positions.map(|at| at.step).collect()
 }
 
 /// Returns the *Why?* topic for the vote that the trace event `refused` rejects.
-pub fn refusal_topic(candidate: NodeId, voter: NodeId, refused: &TraceEvent) -> Topic {
+pub(crate) fn refusal_topic(candidate: NodeId, voter: NodeId, refused: &TraceEvent) -> Topic {
     let TraceEventKind::Learned {
         event: Event::VoteRefused { term, pre, .. },
         ..

@@ -41,7 +41,7 @@ pub(super) fn format_seconds(us: u64) -> String {
 }
 
 impl<'a> FaultTranslator<'a> {
-    pub fn new(servers: &'a [MemberSpec], target: ExportTarget) -> FaultTranslator<'a> {
+    pub(crate) fn new(servers: &'a [MemberSpec], target: ExportTarget) -> FaultTranslator<'a> {
         FaultTranslator {
             members: servers,
             export_target: target,
@@ -56,7 +56,7 @@ impl<'a> FaultTranslator<'a> {
     }
 
     /// Returns the definitions of the shell functions that the translated commands call.
-    pub fn helper_functions(&self) -> String {
+    pub(crate) fn helper_functions(&self) -> String {
         let mut text = String::new();
         if self.export_target == ExportTarget::Compose
             && self.members.iter().any(|server| server.is_added_later)
@@ -83,7 +83,7 @@ unblock() { in_network_of \"$2\" iptables --delete INPUT --source \"$1\" --jump 
     ///
     /// A fault that starts or ends after a delay becomes a background job. All starts and ends are translated in the
     /// order in which they take effect, because each command depends on the earlier ones.
-    pub fn translate(&mut self, actions: &[&RecordedAction]) -> Vec<Option<String>> {
+    pub(crate) fn translate(&mut self, actions: &[&RecordedAction]) -> Vec<Option<String>> {
         let mut events = Vec::new();
         for (number, recorded) in actions.iter().enumerate() {
             let (_, start, end) = unwrap_timed_action(recorded);

@@ -105,7 +105,7 @@ fn binomial(all: u64, chosen: u64) -> u64 {
 
 /// Returns the probability that a cluster has no quorum, multiplied by `10_000.pow(members)` to make it an integer.
 /// Each member fails independently with probability `chance / 10_000`.
-pub fn outage_probability(members: usize, chance: u32) -> u128 {
+pub(crate) fn outage_probability(members: usize, chance: u32) -> u128 {
     let (fails, works) = (u128::from(chance), u128::from(10_000 - chance));
     let all = members as u32;
     let too_many = fault_tolerance(members) as u32 + 1..=all;

@@ -5,7 +5,8 @@ mod shard;
 #[cfg(test)]
 mod tests;
 
-pub use shard::{LOST_WRITE_CONDITION, MAX_RUNS, SearchQuery, SearchShard, ShardReport};
+pub(crate) use shard::LOST_WRITE_CONDITION;
+pub use shard::{MAX_RUNS, SearchQuery, SearchShard, ShardReport};
 
 use quorum_chaos::{Failure, LivenessFailure, Outcome, Profile};
 use quorum_cluster::{Operation, OperationId};

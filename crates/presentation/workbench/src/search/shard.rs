@@ -21,7 +21,7 @@ const SHRINK_BATCH_SIZE: usize = 4;
 
 /// The text of the failure condition for a lost acknowledged write. The search evaluates this condition itself, because
 /// the script language can't express it.
-pub const LOST_WRITE_CONDITION: &str = "a confirmed write is lost";
+pub(crate) const LOST_WRITE_CONDITION: &str = "a confirmed write is lost";
 
 /// The parameters of a randomized search for a failing simulation run.
 #[derive(Clone, PartialEq, Debug)]
@@ -60,7 +60,7 @@ impl SearchQuery {
     }
 
     /// Replays a fault schedule, checking it for the failure that this query looks for.
-    pub fn replay(&self, schedule: &FaultSchedule) -> Outcome {
+    pub(crate) fn replay(&self, schedule: &FaultSchedule) -> Outcome {
         let holds = |moment: Moment<'_>| self.condition_holds(moment);
         let condition = self.condition.as_ref();
         let predicate = condition.map(|_| &holds as FailurePredicate<'_>);
@@ -68,7 +68,7 @@ impl SearchQuery {
     }
 
     /// Returns whether the query's failure condition holds at `moment`. Returns `false` if there is no condition.
-    pub fn condition_holds(&self, moment: Moment<'_>) -> bool {
+    pub(crate) fn condition_holds(&self, moment: Moment<'_>) -> bool {
         let condition = self.condition.as_ref();
         condition.is_some_and(|condition| {
             if condition.text == LOST_WRITE_CONDITION {
@@ -135,7 +135,7 @@ impl SearchShard {
     }
 
     /// Returns whether the shard still has seeds to try or a counterexample to shrink.
-    pub fn has_more(&self) -> bool {
+    pub(crate) fn has_more(&self) -> bool {
         match &self.report.found {
             Some(found) => !found.is_shortest,
             None => self.report.next_seed < MAX_RUNS,
@@ -180,7 +180,7 @@ impl SearchShard {
     }
 
     /// Serializes the shard's query, next seed and stride, to send to a Web Worker.
-    pub fn to_task_json(&self) -> String {
+    pub(crate) fn to_task_json(&self) -> String {
         let query = &self.query;
         let profile = Profile::ALL.iter().position(|each| *each == query.profile);
         let disabled_rule = query.disabled_rule.map(|rule| rule.info().name);
@@ -198,7 +198,7 @@ impl SearchShard {
     }
 
     /// Parses the output of [`SearchShard::to_task_json`]. Returns `None` if it is invalid.
-    pub fn from_task_json(text: &str) -> Option<SearchShard> {
+    pub(crate) fn from_task_json(text: &str) -> Option<SearchShard> {
         type TaskTuple = (usize, usize, Option<String>, Option<String>, u64, u64);
         let (members, profile, without, condition, first, stride): TaskTuple =
             serde_json::from_str(text).ok()?;
@@ -250,7 +250,7 @@ impl Shrinker {
 }
 
 impl ShardReport {
-    pub fn to_json(&self) -> String {
+    pub(crate) fn to_json(&self) -> String {
         let found = self.found.as_ref();
         let found = found.map(|run| (run.seed, encode_schedule(&run.schedule), run.is_shortest));
         let report = (self.next_seed, self.runs_tried, self.steps, found);

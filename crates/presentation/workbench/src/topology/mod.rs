@@ -57,7 +57,7 @@ impl Location {
     }
 
     /// Parses the location from a member's name. Returns `None` if the name does not encode one.
-    pub fn from_member(member: &Member) -> Option<Location> {
+    pub(crate) fn from_member(member: &Member) -> Option<Location> {
         Location::from_member_name(&member.name())
     }
 
@@ -74,7 +74,7 @@ impl Location {
 }
 
 /// Returns the members that have a location, in ID order.
-pub fn member_locations(world: &World) -> Vec<(NodeId, Location)> {
+pub(crate) fn member_locations(world: &World) -> Vec<(NodeId, Location)> {
     let locate = |member: &Member| Some((member.id(), Location::from_member(member)?));
     world.visible_members().filter_map(locate).collect()
 }

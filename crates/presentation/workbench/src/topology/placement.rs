@@ -93,7 +93,7 @@ impl Placement {
 
     /// Spreads members evenly over `locations`, giving any remainder to the first ones. Members in the same location
     /// get consecutive IDs, so they appear side by side in the cluster diagram.
-    pub fn spread_evenly(locations: &[Location], members: usize) -> Placement {
+    pub(crate) fn spread_evenly(locations: &[Location], members: usize) -> Placement {
         let members = members.min(MAX_MEMBERS);
         let spread = locations.iter().enumerate().flat_map(|(i, location)| {
             let size = (members + locations.len() - 1 - i) / locations.len();
@@ -195,7 +195,7 @@ impl Placement {
     ///
     /// # Errors
     /// Returns a message for the user if the typed round-trip time is invalid.
-    pub fn one_way_us(&self, pair: RegionPair) -> Result<u64, String> {
+    pub(crate) fn one_way_us(&self, pair: RegionPair) -> Result<u64, String> {
         Ok(parse_ms(&self.rtt_input_text(pair), 2 * MAX_DELAY_US)? / 2)
     }
 

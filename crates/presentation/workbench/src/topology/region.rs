@@ -50,7 +50,7 @@ impl Region {
     }
 
     /// Returns the round-trip time to `other`, or between two zones if `other` is the same region.
-    pub fn rtt_ms(self, other: Region) -> u64 {
+    pub(crate) fn rtt_ms(self, other: Region) -> u64 {
         let (first, second) = (self.min(other) as usize, self.max(other) as usize);
         if first == second {
             INTRA_REGION_RTT_MS

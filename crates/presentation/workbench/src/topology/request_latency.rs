@@ -21,7 +21,7 @@ pub struct LatencyRange {
 
 impl LatencyRange {
     /// Creates the range from `least_us` to `least_us + jitter_us`.
-    pub const fn with_jitter(least_us: u64, jitter_us: u64) -> LatencyRange {
+    pub(crate) const fn with_jitter(least_us: u64, jitter_us: u64) -> LatencyRange {
         let most_us = least_us.saturating_add(jitter_us);
         LatencyRange { least_us, most_us }
     }

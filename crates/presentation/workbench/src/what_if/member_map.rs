@@ -9,7 +9,7 @@ use std::collections::{BTreeMap, BTreeSet};
 
 /// A mapping from the members of the original run to their counterparts in a what-if run.
 #[derive(Debug, Default)]
-pub struct MemberMap {
+pub(crate) struct MemberMap {
     /// The counterpart of each original member. A member without an entry maps to itself.
     mapping: BTreeMap<NodeId, NodeId>,
     /// The members of the what-if run that must never be remapped. A member is pinned once an action changes its disk
@@ -24,7 +24,7 @@ impl MemberMap {
 
     /// Maps `original`, the original run's leader, to the leader of the what-if run `world`. Swaps that leader with the
     /// current counterpart of `original`, but only if [`Self::is_remappable`] is true for both.
-    pub fn align_leaders(&mut self, original: Option<NodeId>, world: &World) {
+    pub(crate) fn align_leaders(&mut self, original: Option<NodeId>, world: &World) {
         let leader = leader_node(world).map(Node::id);
         let (Some(original), Some(leader)) = (original, leader) else {
             return;
@@ -58,7 +58,7 @@ impl MemberMap {
     }
 
     /// Rewrites an action of the original run to target the corresponding members of the what-if run.
-    pub fn remap_action(&mut self, action: &Action, world: &World) -> Action {
+    pub(crate) fn remap_action(&mut self, action: &Action, world: &World) -> Action {
         let mut action = action.clone();
         let is_lasting = has_lasting_effect(&action);
         for_each_member(&mut action, &mut |member| {

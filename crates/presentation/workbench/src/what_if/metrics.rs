@@ -68,14 +68,14 @@ impl Metric {
 
 /// A message count that is accumulated while a what-if run is simulated.
 #[derive(Debug, Default)]
-pub struct MessageCounter {
+pub(crate) struct MessageCounter {
     /// The number of messages sent between members.
     pub messages: u64,
 }
 
 /// The value of every [`Metric`] for one simulation run.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize, Deserialize)]
-pub struct RunMetrics {
+pub(crate) struct RunMetrics {
     values: [Option<u64>; Metric::ALL.len()],
     /// The number of indeterminate writes that did take effect: their log entries can no longer be lost.
     pub indeterminate_writes_committed: u64,
@@ -85,7 +85,7 @@ pub struct RunMetrics {
 
 impl RunMetrics {
     /// Computes the metrics of the session's entire run.
-    pub fn measure(session: &Session, counter: &MessageCounter) -> RunMetrics {
+    pub(crate) fn measure(session: &Session, counter: &MessageCounter) -> RunMetrics {
         let summary = session.summary();
         let now = session.end().time;
         let elected = |kind: &MarkerKind| matches!(kind, MarkerKind::Elected(..));
@@ -121,12 +121,12 @@ impl RunMetrics {
         }
     }
 
-    pub fn get(&self, metric: Metric) -> Option<u64> {
+    pub(crate) fn get(&self, metric: Metric) -> Option<u64> {
         self.values[metric as usize]
     }
 
     /// Returns the safety properties that the run violated, earliest first.
-    pub fn violations(&self) -> impl Iterator<Item = ViolatedProperty> {
+    pub(crate) fn violations(&self) -> impl Iterator<Item = ViolatedProperty> {
         self.violations.iter().filter_map(|(index, step, time)| {
             let (step, time) = (*step, SimTime(*time));
             Some(ViolatedProperty {

@@ -174,7 +174,7 @@ impl WhatIf {
     }
 
     /// Encodes the number of seeds to try and the what-if run's options and seed, as `<count>,<base64url>`.
-    pub fn encode(&self) -> String {
+    pub(crate) fn encode(&self) -> String {
         let (options, seed) = self.settings_by_side[1].clone();
         let settings = Recording {
             options,
@@ -270,7 +270,7 @@ impl WhatIf {
     }
 
     /// Runs a task from [`WhatIf::worker_tasks`], emitting a JSON result per seed. Returns `None` if `task` is invalid.
-    pub fn run_task(task: &str, emit: &mut dyn FnMut(String)) -> Option<()> {
+    pub(crate) fn run_task(task: &str, emit: &mut dyn FnMut(String)) -> Option<()> {
         let (run, others, seeds): (String, String, Vec<u64>) = serde_json::from_str(task).ok()?;
         let session = Saved::from_text(&run).ok()?.replay().ok()?;
         let what_if = WhatIf::decode(&session, &others).ok()?;
@@ -388,7 +388,7 @@ impl WhatIf {
             let entry = ViolationReport {
                 title: violation.description(),
                 description: rules::property_description(property),
-                links: links,
+                links,
             };
             Some((violation.at, entry))
         });
@@ -458,7 +458,7 @@ fn comparison_row(metric: Metric, measured: &[&[RunMetrics; 2]]) -> Option<Compa
     let scale = |value: &u64| (value * 1_000 / max.max(1)) as u32;
     let are_alike = all.iter().flatten().all(|value| *value == max);
     Some(ComparisonRow {
-        metric: metric,
+        metric,
         differs: formatted[0] != formatted[1],
         formatted,
         distribution: if are_alike {

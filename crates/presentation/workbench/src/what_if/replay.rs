@@ -9,7 +9,7 @@ use quorum_timeline::{MarkerKind, MemberStatus, RecordedAction, Session};
 
 /// The timed actions of a simulation run, and the time at which the run ended.
 #[derive(Debug)]
-pub struct ActionSchedule {
+pub(crate) struct ActionSchedule {
     /// Each action, with the member that was the leader when it was applied.
     actions: Vec<(RecordedAction, Option<NodeId>)>,
     end: SimTime,
@@ -17,7 +17,7 @@ pub struct ActionSchedule {
 
 impl ActionSchedule {
     /// Extracts the actions from the session's current branch of history.
-    pub fn from_session(session: &Session) -> ActionSchedule {
+    pub(crate) fn from_session(session: &Session) -> ActionSchedule {
         let recording = session.recording();
         let actions = recording.actions_after_setup().iter().cloned();
         // Chosen timeouts would override the settings that are being compared.
@@ -32,7 +32,7 @@ impl ActionSchedule {
         }
     }
 
-    pub fn len(&self) -> usize {
+    pub(crate) fn len(&self) -> usize {
         self.actions.len()
     }
 }
@@ -54,7 +54,7 @@ const MAX_LEADER_WAIT_TIMEOUTS: u64 = 10;
 
 /// A simulation run in progress that replays an [`ActionSchedule`].
 #[derive(Debug)]
-pub struct ScheduleReplay {
+pub(crate) struct ScheduleReplay {
     session: Session,
     /// Whether the options and seed are those of the recorded run. If so, each action is applied at its recorded
     /// simulation step, rather than just at its recorded time.
@@ -73,7 +73,7 @@ pub struct ScheduleReplay {
 
 /// A completed [`ScheduleReplay`]: its run, the actions that were rejected, and the time spent waiting for a leader.
 #[derive(Debug)]
-pub struct FinishedReplay {
+pub(crate) struct FinishedReplay {
     pub session: Box<Session>,
     pub rejected_actions: Vec<Action>,
     pub leader_wait_us: u64,
@@ -82,7 +82,7 @@ pub struct FinishedReplay {
 impl ScheduleReplay {
     /// Starts a replay in a new simulation, or returns `None` if `options` is invalid. `is_original` means that the
     /// options and seed are those of the recorded run.
-    pub fn new(
+    pub(crate) fn new(
         options: WorldOptions,
         seed: u64,
         original_actions: &[RecordedAction],
@@ -101,7 +101,7 @@ impl ScheduleReplay {
     }
 
     /// Simulates at most `steps` steps. Returns whether the replay has finished.
-    pub fn advance(&mut self, schedule: &ActionSchedule, steps: u64) -> bool {
+    pub(crate) fn advance(&mut self, schedule: &ActionSchedule, steps: u64) -> bool {
         let is_over = (0..steps).any(|_| !self.step(schedule));
         let trace = self.session.trace();
         let between_members = |kind: &TraceEventKind| matches!(kind, TraceEventKind::Sent { packet, .. } if matches!(**packet, Packet::Raft(_)));
@@ -170,12 +170,12 @@ impl ScheduleReplay {
     }
 
     /// Returns the run's metrics, or `None` if an action was rejected, which makes the run incomparable.
-    pub fn metrics(&self) -> Option<RunMetrics> {
+    pub(crate) fn metrics(&self) -> Option<RunMetrics> {
         let is_comparable = self.rejected_actions.is_empty();
         is_comparable.then(|| RunMetrics::measure(&self.session, &self.message_counter))
     }
 
-    pub fn finish(self) -> FinishedReplay {
+    pub(crate) fn finish(self) -> FinishedReplay {
         FinishedReplay {
             session: Box::new(self.session),
             rejected_actions: self.rejected_actions,

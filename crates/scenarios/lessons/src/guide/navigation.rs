@@ -96,7 +96,7 @@ impl Guide {
     }
 
     /// Switches the session to the branch and position at which the student left the previous task.
-    pub fn show_previous_attempt(&self, session: &mut Session) {
+    pub(crate) fn show_previous_attempt(&self, session: &mut Session) {
         if let Some((branch, at)) = self.previous_attempt_position
             && session.switch_branch(branch).is_ok()
         {

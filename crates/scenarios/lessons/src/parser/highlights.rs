@@ -10,7 +10,7 @@ use quorum_script::{FragmentParser, ScriptError, closest_match};
 use std::ops::Range;
 
 /// The maximum number of highlights that a lesson may show at once.
-pub const MAX_HIGHLIGHTS: usize = 3;
+pub(crate) const MAX_HIGHLIGHTS: usize = 3;
 
 const UI_PART_NAMES: [(&str, UiPart); 10] = [
     ("write", UiPart::Write),

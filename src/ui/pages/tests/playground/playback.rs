@@ -61,7 +61,7 @@ fn slider_gives_a_write_room_however_long_the_cluster_idles() {
     page.send(Client::Send(A, ClientCommand::Write));
     let sent = page.player.session.now();
     page.advance(30_000_000);
-    let track = EventTrack::new(&page.player.session);
+    let track = EventTrack::new(&page.player.session, None);
     let [start, end] = [sent, sent.after(50_000)].map(|it| track.percent_at(it));
     assert!(end - start > 15.0, "{start} to {end}");
     assert_eq!(track.action_markers, [start]);

@@ -10,7 +10,7 @@ use quorum_view::inspector::keys::{DifferenceCause, FormattedValue, KeyDetails, 
 use quorum_words::tr;
 use yew::prelude::*;
 
-pub fn view_details(page: &KeyDetails, names: &Names) -> Html {
+pub(crate) fn view_details(page: &KeyDetails, names: &Names) -> Html {
     html! {
         <div class="sect key-page" data-testid="key-page">
             <div class="row between">

@@ -5,7 +5,7 @@ use quorum_view::inspector::keys::{DifferenceCause, DifferingReplica, KeyState, 
 use quorum_words::{key, tr, tr_with};
 
 /// Returns the symbol that marks another member's copy of a key as older, newer or conflicting.
-pub fn difference_symbol(lag: DifferenceCause) -> &'static str {
+pub(crate) fn difference_symbol(lag: DifferenceCause) -> &'static str {
     match lag {
         DifferenceCause::Behind => "↓",
         DifferenceCause::Ahead => "↑",
@@ -14,7 +14,7 @@ pub fn difference_symbol(lag: DifferenceCause) -> &'static str {
 }
 
 /// Describes a key on one member: its value and revision, or that it is deleted or absent.
-pub fn describe_key_state(state: &KeyState) -> String {
+pub(crate) fn describe_key_state(state: &KeyState) -> String {
     match state {
         KeyState::Present {
             value,
@@ -27,7 +27,7 @@ pub fn describe_key_state(state: &KeyState) -> String {
 }
 
 /// Describes how another member's copy of a key differs from the selected member's.
-pub fn describe_difference(other: &DifferingReplica, names: &Names) -> String {
+pub(crate) fn describe_difference(other: &DifferingReplica, names: &Names) -> String {
     let key = match other.cause {
         DifferenceCause::Behind => key!("keys.lag.behind"),
         DifferenceCause::Ahead => key!("keys.lag.ahead"),
@@ -37,7 +37,7 @@ pub fn describe_difference(other: &DifferingReplica, names: &Names) -> String {
     tr_with(key, &[("member", &member), ("there", &state)])
 }
 
-pub fn value_format_label(kind: ValueFormat) -> &'static str {
+pub(crate) fn value_format_label(kind: ValueFormat) -> &'static str {
     tr(match kind {
         ValueFormat::Text => key!("keys.kind.text"),
         ValueFormat::Json => key!("keys.kind.json"),

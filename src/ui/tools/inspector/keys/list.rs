@@ -17,7 +17,7 @@ const ROW_HEIGHT_PX: i32 = 26;
 
 /// A request to scroll a row of the key list into view.
 #[derive(Clone, Copy, PartialEq, Debug, Default)]
-pub struct ScrollRequest {
+pub(crate) struct ScrollRequest {
     pub row: usize,
     /// A request counter, so that a repeated request for the same row still triggers the scroll effect.
     generation: u32,
@@ -25,21 +25,21 @@ pub struct ScrollRequest {
 
 impl ScrollRequest {
     /// Requests a scroll to `row`, even if the previous request was for the same row.
-    pub fn scroll_to(&mut self, row: usize) {
+    pub(crate) fn scroll_to(&mut self, row: usize) {
         self.row = row;
         self.generation = self.generation.wrapping_add(1);
     }
 }
 
 #[derive(Properties, PartialEq)]
-pub struct KeyListProps {
+pub(crate) struct KeyListProps {
     pub view_model: Shared<KeysView>,
     pub member_names: Shared<Names>,
     pub scroll_request: ScrollRequest,
 }
 
 #[function_component]
-pub fn KeyList(props: &KeyListProps) -> Html {
+pub(crate) fn KeyList(props: &KeyListProps) -> Html {
     let (view, names) = (&props.view_model, &props.member_names);
     let node = use_node_ref();
     let list = node.clone();

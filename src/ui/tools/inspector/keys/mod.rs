@@ -12,7 +12,7 @@ use crate::ui::player::Player;
 use crate::ui::scheduler::Shared;
 use bytes::Bytes;
 use list::ScrollRequest;
-pub use panel::view_panel;
+pub(crate) use panel::view_panel;
 use quorum_raft::NodeId;
 use quorum_timeline::BranchId;
 use quorum_view::inspector::keys::{Filter, KeyQuery, KeysView, keys_view, matching_keys};
@@ -21,7 +21,7 @@ use quorum_view::inspector::keys::{Filter, KeyQuery, KeysView, keys_view, matchi
 const OVERSCAN_ROWS: usize = 8;
 
 #[derive(Clone, PartialEq, Debug)]
-pub enum Message {
+pub(crate) enum Message {
     /// Filters the list by key prefix.
     SetPrefix(String),
     SetStatusFilter(Filter),
@@ -33,7 +33,7 @@ pub enum Message {
     MoveSelection(isize),
 }
 
-pub struct State {
+pub(crate) struct State {
     query: KeyQuery,
     /// The index of the first rendered row, and the number of rendered rows.
     row_window: (usize, usize),
@@ -66,7 +66,7 @@ impl Default for State {
 }
 
 impl State {
-    pub fn update(&mut self, message: Message) {
+    pub(crate) fn update(&mut self, message: Message) {
         match message {
             Message::SetPrefix(prefix) => {
                 self.query.prefix = prefix;
@@ -119,7 +119,7 @@ impl State {
     }
 
     /// Recomputes the key list and the selected key's details for the selected member at the playhead.
-    pub fn refresh(&mut self, player: &Player) {
+    pub(crate) fn refresh(&mut self, player: &Player) {
         let session = &player.session;
         self.query.member = player.selected_member();
         let (query, open) = (&self.query, self.selected_key.as_ref());
@@ -134,7 +134,7 @@ impl State {
     }
 
     /// Drops the view model while the keys tab is hidden. The list reopens scrolled to the top.
-    pub fn drop_view_model(&mut self) {
+    pub(crate) fn drop_view_model(&mut self) {
         (self.view_model, self.cache_key) = (None, None);
         (self.row_window.0, self.scroll_request) = (0, ScrollRequest::default());
     }

@@ -17,7 +17,7 @@ const FILTERS: [(Filter, Key); 3] = [
     (Filter::Different, key!("keys.different")),
 ];
 
-pub fn view_panel(state: &State, names: &Shared<Names>) -> Html {
+pub(crate) fn view_panel(state: &State, names: &Shared<Names>) -> Html {
     let Some(view) = &state.view_model else {
         return Html::default();
     };

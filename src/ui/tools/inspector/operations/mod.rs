@@ -9,7 +9,7 @@ mod tests;
 use crate::ui::components::chart::{ChartViewport, Gesture, GestureResult, HIT_RADIUS_PX};
 use crate::ui::player::Player;
 use crate::ui::scheduler::Shared;
-pub use panel::view_panel;
+pub(crate) use panel::view_panel;
 use quorum_cluster::OperationId;
 use quorum_sim::SimTime;
 use quorum_timeline::{BranchId, Position};
@@ -29,7 +29,7 @@ const INITIAL_TIME_WINDOW: TimeWindow = TimeWindow {
 const MAX_SPAN_US: u64 = 3_600_000_000;
 
 #[derive(Clone, PartialEq, Debug)]
-pub enum Message {
+pub(crate) enum Message {
     /// Filters the operations by key prefix.
     SetPrefix(String),
     ChartGesture(Gesture),
@@ -38,7 +38,7 @@ pub enum Message {
     Seek(SimTime),
 }
 
-pub struct State {
+pub(crate) struct State {
     prefix: String,
     viewport: ChartViewport,
     /// Whether the chart zooms automatically to fit all operations.
@@ -73,7 +73,7 @@ impl Default for State {
 
 impl State {
     /// Returns the initial state for a new simulation run, keeping only the chart's size.
-    pub fn for_new_run(&self) -> State {
+    pub(crate) fn for_new_run(&self) -> State {
         let mut pane = self.viewport.for_new_run();
         pane.time_window = INITIAL_TIME_WINDOW;
         State {
@@ -82,7 +82,7 @@ impl State {
         }
     }
 
-    pub fn update(&mut self, message: Message, player: &mut Player) {
+    pub(crate) fn update(&mut self, message: Message, player: &mut Player) {
         match message {
             Message::SetPrefix(prefix) => {
                 self.prefix = prefix;
@@ -171,7 +171,7 @@ impl State {
     }
 
     /// Selects an operation, clears the prefix filter, and centers the chart on the operation if it is out of view.
-    pub fn select_and_reveal(&mut self, id: OperationId, player: &Player) {
+    pub(crate) fn select_and_reveal(&mut self, id: OperationId, player: &Player) {
         self.select(id, player);
         let Some(page) = &self.details else {
             return;
@@ -187,13 +187,13 @@ impl State {
     }
 
     /// Returns whether the playhead has moved by more than a quarter of the time window since the chart was computed.
-    pub fn has_playhead_drifted(&self, player: &Player) -> bool {
+    pub(crate) fn has_playhead_drifted(&self, player: &Player) -> bool {
         let since = player.session.now().0.abs_diff(self.drawn_at.0);
         self.diagram.is_some() && since > self.viewport.time_window.span_us / 4
     }
 
     /// Recomputes the chart and the selected operation's details if their inputs have changed.
-    pub fn refresh(&mut self, player: &Player) {
+    pub(crate) fn refresh(&mut self, player: &Player) {
         let session = &player.session;
         self.fit_to_operations(player);
         self.viewport.follow_playhead(session.now());
@@ -242,13 +242,13 @@ impl State {
     }
 
     /// Drops the chart's geometry while the operations tab is hidden.
-    pub fn drop_diagram(&mut self) {
+    pub(crate) fn drop_diagram(&mut self) {
         (self.diagram, self.cache_key) = (None, None);
         self.has_zoomed_to_fit = false;
     }
 
     /// Invalidates the cached chart and its tooltip, which contain translated text.
-    pub fn language_changed(&mut self) {
+    pub(crate) fn language_changed(&mut self) {
         self.cache_key = None;
         self.viewport.tooltip = None;
     }

@@ -21,7 +21,7 @@ static CHART_CONFIG: ChartConfig = ChartConfig {
     can_export: false,
 };
 
-pub fn view_panel(state: &State) -> Html {
+pub(crate) fn view_panel(state: &State) -> Html {
     let oninput = on_input(Message::SetPrefix);
     let diagram = state.diagram.as_deref();
     let empty =

@@ -11,7 +11,7 @@ use yew::prelude::*;
 const MAX_NAMED_VOTERS: usize = 5;
 const MAX_NAME_CHARS: usize = 6;
 
-pub fn view(answer: &Answer, names: &Names) -> Html {
+pub(crate) fn view(answer: &Answer, names: &Names) -> Html {
     let lesson_url = Location::of_lesson(answer.lesson.name)
         .with(Parameter::Lang, language().code())
         .to_url();

@@ -33,7 +33,7 @@ const LABEL_SPACING: f64 = 48.0;
 const CHAR_WIDTH: f64 = 6.1;
 
 /// Renders whether a log entry can still be lost, as a sentence and a chart.
-pub fn view(certainty: &CertaintyDiagram) -> Html {
+pub(crate) fn view(certainty: &CertaintyDiagram) -> Html {
     let verdict = match certainty.status {
         CertaintyStatus::Certain => "certain",
         CertaintyStatus::Undecided => "open",
@@ -65,7 +65,7 @@ pub fn view(certainty: &CertaintyDiagram) -> Html {
 }
 
 /// Renders the events in the life of a write, each with a button that seeks to it.
-pub fn view_event_list(certainty: &CertaintyDiagram, names: &Names) -> Html {
+pub(crate) fn view_event_list(certainty: &CertaintyDiagram, names: &Names) -> Html {
     let events = certainty.events.iter().map(|event| {
         html! {
             <li>{button("moment", event.elapsed_ms_text.clone(), Message::SeekTime(event.at))}<span>{view_spans(&event.description, names)}</span></li>
@@ -83,7 +83,7 @@ fn x_at(axis: &LogScaleTimeAxis, us: u64) -> f64 {
     PLOT_LEFT + axis.fraction_at(us) * (CHART_WIDTH - PLOT_LEFT)
 }
 
-pub fn view_chart(certainty: &CertaintyDiagram) -> Html {
+pub(crate) fn view_chart(certainty: &CertaintyDiagram) -> Html {
     let axis = &certainty.axis;
     let rows = match certainty.failure_scenarios.len() {
         0 => AREA_PLOT_HEIGHT,

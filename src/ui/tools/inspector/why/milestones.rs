@@ -8,7 +8,7 @@ use quorum_words::tr;
 use yew::prelude::*;
 
 /// Renders the events of the latest write, split at the moment when the write became impossible to lose.
-pub fn view_milestones(state: &State, names: &Names) -> Html {
+pub(crate) fn view_milestones(state: &State, names: &Names) -> Html {
     let content = match &state.latest_write_certainty.certainty {
         Some(certainty) => view_before_and_after_certain(certainty, names),
         None => html! { <p class="faint">{tr!("certain.no-write")}</p> },

@@ -10,8 +10,8 @@ mod panel;
 mod tests;
 
 use crate::ui::player::{Player, ViewId, WhyQuery};
-pub use milestones::view_milestones;
-pub use panel::{view_latest_write_chart, view_panel};
+pub(crate) use milestones::view_milestones;
+pub(crate) use panel::{view_latest_write_chart, view_panel};
 use quorum_cluster::OperationId;
 use quorum_raft::{Index, NodeId, Term};
 use quorum_sim::SimTime;
@@ -26,7 +26,7 @@ use quorum_view::narrator::{self, Answer};
 use quorum_words::tr;
 
 #[derive(Clone, PartialEq, Eq, Debug)]
-pub enum Message {
+pub(crate) enum Message {
     /// Seeks to a position that the *Why?* explanation links to, without recomputing the explanation.
     SeekPosition(Position),
     /// Seeks to the time of an event in a log entry's life, without recomputing the *Why?* explanation.
@@ -68,7 +68,7 @@ impl CachedCertainty {
 }
 
 #[derive(Default)]
-pub struct State {
+pub(crate) struct State {
     /// The *Why?* questions to suggest for the state at the playhead. Empty while an explanation is shown.
     suggestions: Vec<SuggestedQuestion>,
     explanation: Option<Explanation>,
@@ -95,12 +95,12 @@ pub struct State {
 
 impl State {
     /// Opens the *Why?* explanation for `topic`, or the list of suggested queries for `None`.
-    pub fn open_query(&mut self, topic: Option<Topic>, player: &mut Player) {
+    pub(crate) fn open_query(&mut self, topic: Option<Topic>, player: &mut Player) {
         self.open(topic.into(), player);
     }
 
     /// Explains the sentence in the status line, and keeps doing so when the sentence changes.
-    pub fn follow_status_line(&mut self, player: &mut Player) {
+    pub(crate) fn follow_status_line(&mut self, player: &mut Player) {
         self.shows_details = false;
         self.open(WhyQuery::StatusLine, player);
     }
@@ -111,7 +111,7 @@ impl State {
         self.refresh(player);
     }
 
-    pub fn update(&mut self, message: Message, player: &mut Player) {
+    pub(crate) fn update(&mut self, message: Message, player: &mut Player) {
         match message {
             Message::SeekPosition(position) => {
                 self.explanation_frozen_on_branch = Some(player.session.current_branch());
@@ -147,7 +147,7 @@ impl State {
 
     /// Recomputes the *Why?* explanation for the playhead. Keeps the current explanation if it can no longer change, or
     /// if the user has rewound by clicking one of its timestamps.
-    pub fn refresh(&mut self, player: &Player) {
+    pub(crate) fn refresh(&mut self, player: &Player) {
         let (session, mut topic) = (&player.session, player.why.topic());
         let branch = session.current_branch();
         self.current_position = session.position();
@@ -158,7 +158,7 @@ impl State {
             return;
         }
         if player.why == WhyQuery::StatusLine {
-            self.answer = narrator::answer_with_naming(session, player.policy.entry_naming);
+            self.answer = narrator::answer(session, player.policy.entry_naming);
             topic = self.answer.as_ref().and_then(|answer| answer.details);
         }
         let query = topic.map(|topic| (topic, branch));
@@ -219,14 +219,14 @@ impl State {
     }
 
     /// Recomputes which failure scenarios the latest write survives.
-    pub fn refresh_latest_write_certainty(&mut self, player: &Player) {
+    pub(crate) fn refresh_latest_write_certainty(&mut self, player: &Player) {
         let session = &player.session;
         self.latest_write_certainty
             .refresh(latest_write_entry(session), session);
     }
 
     /// Invalidates the cached results, which contain translated text.
-    pub fn language_changed(&mut self) {
+    pub(crate) fn language_changed(&mut self) {
         (
             self.queried_entry_certainty,
             self.latest_write_certainty,
@@ -281,7 +281,7 @@ fn play_failure_scenario(time: SimTime, failed_members: &[NodeId], player: &mut 
 
 /// Returns the `Topic` with which the *Why?* tab explains the log entry at `index`, or `None` if there is no entry yet.
 /// If the members' logs differ, picks the leader's entry, or else the entry with the highest term.
-pub fn topic_for_log_index(index: Index, player: &Player) -> Option<Topic> {
+pub(crate) fn topic_for_log_index(index: Index, player: &Player) -> Option<Topic> {
     let world = player.session.world();
     let leader = world.leader().map(|member| member.id());
     let terms = world.members().filter_map(|member| {

@@ -12,7 +12,7 @@ use quorum_view::names::format_seconds;
 use quorum_words::tr;
 use yew::prelude::*;
 
-pub fn view_panel(state: &State, names: &Names) -> Html {
+pub(crate) fn view_panel(state: &State, names: &Names) -> Html {
     let content = if state.answer.is_some() || state.explanation.is_some() {
         view_explanation(state, names)
     } else {
@@ -22,7 +22,7 @@ pub fn view_panel(state: &State, names: &Names) -> Html {
 }
 
 /// Renders the chart of the failure scenarios that the latest write survives, for use in a lesson.
-pub fn view_latest_write_chart(state: &State) -> Html {
+pub(crate) fn view_latest_write_chart(state: &State) -> Html {
     let content = match &state.latest_write_certainty.certainty {
         Some(certainty) => html! {
             <><p><code>{certainty.command.clone()}</code>{" "}<b>{certainty.headline.clone()}</b></p>{certainty_chart::view_chart(certainty)}</>

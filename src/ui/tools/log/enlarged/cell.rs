@@ -11,7 +11,7 @@ use yew::prelude::*;
 /// The width of a character of a value.
 const CHAR_WIDTH: f64 = 6.7;
 
-pub fn view_cell(
+pub(crate) fn view_cell(
     cell: &Cell,
     position: usize,
     layout: &Layout,
@@ -82,7 +82,7 @@ fn term_width(term: u64, layout: &Layout) -> f64 {
 }
 
 /// Shortens the labels of all entries in view to the width of a cell.
-pub fn abbreviate_labels(logs: &LogsView) -> Abbreviations {
+pub(crate) fn abbreviate_labels(logs: &LogsView) -> Abbreviations {
     let layout = &logs.layout;
     let cells = logs
         .rows
@@ -113,7 +113,7 @@ fn fitted_value(entry: &LogCell, abbreviations: &Abbreviations, width: f64) -> S
 }
 
 /// Renders one bar behind the cells that a snapshot has replaced.
-pub fn view_snapshot(cells: &[Cell], layout: &Layout) -> Html {
+pub(crate) fn view_snapshot(cells: &[Cell], layout: &Layout) -> Html {
     let covered = || {
         cells
             .iter()

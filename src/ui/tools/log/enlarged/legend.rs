@@ -11,12 +11,12 @@ const CHAR_WIDTH: f64 = 5.8;
 /// The height per row below which the rows need the legend's space.
 const MIN_ROW_HEIGHT: f64 = 30.0;
 
-pub struct Legend {
+pub(crate) struct Legend {
     lines: Vec<String>,
 }
 
 impl Legend {
-    pub fn new(player: &Player, width: f64, height: f64) -> Legend {
+    pub(crate) fn new(player: &Player, width: f64, height: f64) -> Legend {
         let world = player.session.world();
         let mut lines: Vec<String> = Vec::new();
         if height < MIN_ROW_HEIGHT * player.frame().members.len().min(9) as f64 {
@@ -43,11 +43,11 @@ impl Legend {
         Legend { lines }
     }
 
-    pub fn height(&self) -> f64 {
+    pub(crate) fn height(&self) -> f64 {
         self.lines.len() as f64 * LINE_HEIGHT + 4.0
     }
 
-    pub fn view(&self) -> Html {
+    pub(crate) fn view(&self) -> Html {
         let lines = self.lines.iter().enumerate();
         lines
             .map(|(index, line)| {

@@ -7,7 +7,7 @@ use quorum_raft::Index;
 use quorum_view::logs_view::{Layout, Row};
 use yew::prelude::*;
 
-pub fn view_markers(row: &Row, layout: &Layout) -> Html {
+pub(crate) fn view_markers(row: &Row, layout: &Layout) -> Html {
     let compared = row.compared_entries.iter().filter_map(|(index, is_ok)| {
         Some(view_comparison(
             position(row, *index)?,

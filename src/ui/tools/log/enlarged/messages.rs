@@ -11,7 +11,7 @@ use quorum_view::logs_view::{Layout, LogsView, RowMessage};
 use quorum_view::stage::geometry::{Point, svg_translate};
 use yew::prelude::*;
 
-pub fn view_at_rest(logs: &LogsView) -> Html {
+pub(crate) fn view_at_rest(logs: &LogsView) -> Html {
     let messages = logs.messages.iter().map(|message| {
         let top = if message.is_response { message.from_top } else { message.to_top };
         html! { <g transform={svg_translate(Point::new(0.0, top))}>{view_message(message, &logs.layout)}</g> }
@@ -19,7 +19,7 @@ pub fn view_at_rest(logs: &LogsView) -> Html {
     html! { <g aria-hidden="true">{for messages}</g> }
 }
 
-pub fn view_moving(logs: &LogsView, player: &Player, scale: f64) -> Html {
+pub(crate) fn view_moving(logs: &LogsView, player: &Player, scale: f64) -> Html {
     // The frame leaves out the messages that will be sent after the next change of speed.
     let last = player
         .frame()
@@ -76,7 +76,7 @@ fn view_message(message: &RowMessage, layout: &Layout) -> Html {
 }
 
 /// Renders an entry on the upper right corner of a cell, where it leaves the cell's own term readable.
-pub fn view_small_entry(position: usize, term: Term, layout: &Layout) -> Html {
+pub(crate) fn view_small_entry(position: usize, term: Term, layout: &Layout) -> Html {
     let (text, height) = (
         term.to_string(),
         (0.44 * layout.cell_height.min(layout.cell_width)).clamp(12.0, 20.0),

@@ -52,7 +52,7 @@ struct Drawing<'a> {
 }
 
 /// Renders the view. `has_question` hides the notes, which could give away the answer to a quiz.
-pub fn view(
+pub(crate) fn view(
     state: &State,
     player: &Player,
     open_member: Option<NodeId>,
@@ -102,7 +102,7 @@ pub fn view(
 }
 
 /// Renders all rows on white and without controls, for an image or a printout.
-pub fn view_still(
+pub(crate) fn view_still(
     state: &State,
     player: &Player,
     (width, row_height): (f64, f64),
@@ -132,7 +132,7 @@ pub fn view_still(
 
 /// Renders all rows within `size`, for an exported image or a frame of an animation. Beside the ring, which shows the
 /// messages, there are only the entries.
-pub fn view_for_image(
+pub(crate) fn view_for_image(
     player: &Player,
     size: (f64, f64),
     motion: MessageMotion,

@@ -23,7 +23,7 @@ use yew::prelude::*;
 const CHAR_WIDTH: f64 = 5.7;
 
 #[derive(PartialEq)]
-pub struct RowProps {
+pub(crate) struct RowProps {
     pub row: Row,
     pub layout: Layout,
     pub abbreviations: Rc<Abbreviations>,

@@ -9,7 +9,7 @@ use web_sys::Element;
 use yew::prelude::*;
 
 #[derive(Properties, PartialEq)]
-pub struct ScrollerProps {
+pub(crate) struct ScrollerProps {
     pub selected: NodeId,
     /// The last index of each collapsed range, and the index to which a click on it moves.
     pub pages: Vec<(u64, u64)>,
@@ -17,7 +17,7 @@ pub struct ScrollerProps {
 }
 
 #[derive(Default)]
-pub struct Scroller {
+pub(crate) struct Scroller {
     node: NodeRef,
     observer: Option<SizeObserver>,
 }

@@ -87,7 +87,7 @@ fn hash_placeholder(hash: &str, radix: u32, known: &mut Vec<u64>) -> String {
 }
 
 impl Normaliser {
-    pub fn new() -> Normaliser {
+    pub(crate) fn new() -> Normaliser {
         let numbers = VOLATILE_NUMBERS.map(|(names, to)| {
             let pattern = format!(r#""({names})"(:| : )\d+"#);
             (regex(&pattern), format!(r#""$1"$2{to}"#))
@@ -109,7 +109,11 @@ impl Normaliser {
     ///
     /// # Errors
     /// Returns a message if a table is not laid out as etcdctl prints it.
-    pub fn apply(&mut self, record: &mut TranscriptItem, ids: &KnownIds) -> Result<(), String> {
+    pub(crate) fn apply(
+        &mut self,
+        record: &mut TranscriptItem,
+        ids: &KnownIds,
+    ) -> Result<(), String> {
         match record {
             TranscriptItem::Plain(line) => {
                 if let Some(spec) = line.strip_prefix("@endpoint ") {

@@ -60,7 +60,7 @@ fn split_cells(line: &str) -> Vec<String> {
 
 impl Table {
     /// Renders the table as lines, with each column as wide as its longest cell.
-    pub fn render(&self) -> Vec<String> {
+    pub(crate) fn render(&self) -> Vec<String> {
         let widths = vec![0; self.header.len()];
         split_lines(&render_unwrapped_table(&self.header, &self.rows, widths))
     }

@@ -36,7 +36,7 @@ const OPTIONS: OptionSpec = flags_only(
 );
 
 /// Starts `jq [OPTIONS] [FILTER [FILE…]]`.
-pub fn start(words: &[String]) -> Result<FilterProcess, StartError> {
+pub(crate) fn start(words: &[String]) -> Result<FilterProcess, StartError> {
     let usage_error = |message| (EXIT_USAGE, message);
     let mut variables = Vec::new();
     let words = take_variables(words, &mut variables).map_err(usage_error)?;

@@ -37,33 +37,33 @@ pub(super) struct Limits {
 
 impl Limits {
     /// Returns the message of the limit that was exceeded. After that, every check fails.
-    pub fn exceeded(&self) -> Option<&'static str> {
+    pub(crate) fn exceeded(&self) -> Option<&'static str> {
         self.exceeded.get()
     }
 
     /// Allows more work for new input, so that a filter can handle large input and follow `etcdctl watch` for ever.
-    pub fn allow_for_input(&self, values: usize, bytes: usize) {
+    pub(crate) fn allow_for_input(&self, values: usize, bytes: usize) {
         let allowance = bytes.saturating_mul(WORK_PER_INPUT_BYTE);
         let refund = values.saturating_mul(WORK_PER_INPUT_VALUE);
         let refund = refund.saturating_add(self.input_allowance.replace(allowance));
         self.work.set(self.work.get().saturating_sub(refund));
     }
 
-    pub fn require(&self, holds: bool, message: &'static str) -> Checked {
+    pub(crate) fn require(&self, holds: bool, message: &'static str) -> Checked {
         if !holds && self.exceeded().is_none() {
             self.exceeded.set(Some(message));
         }
         self.exceeded().map_or(Ok(()), |_| Err(Exn::halt(0)))
     }
 
-    pub fn spend(&self, work: usize) -> Checked {
+    pub(crate) fn spend(&self, work: usize) -> Checked {
         self.work.set(self.work.get().saturating_add(work));
         let beyond_input = self.work.get().saturating_sub(self.input_allowance.get());
         self.require(beyond_input <= MAX_WORK, TOO_MUCH_WORK)
     }
 
     /// Spends the work of copying the top level of a value.
-    pub fn spend_on_copy(&self, value: &Val) -> Checked {
+    pub(crate) fn spend_on_copy(&self, value: &Val) -> Checked {
         self.spend(match value {
             Val::TStr(text) => text.len() / 4,
             Val::Arr(items) => items.len(),
@@ -73,7 +73,7 @@ impl Limits {
     }
 
     /// Spends the work of visiting all of a value, and checks its depth. Returns that work.
-    pub fn measure(&self, value: &Val) -> Checked<usize> {
+    pub(crate) fn measure(&self, value: &Val) -> Checked<usize> {
         let before = self.work.get();
         self.visit(value, 0)?;
         Ok(self.work.get() - before + 1)
@@ -91,7 +91,7 @@ impl Limits {
     }
 
     /// Runs one step of an expression, one level deeper.
-    pub fn step<T>(&self, run: impl FnOnce() -> T) -> Checked<T> {
+    pub(crate) fn step<T>(&self, run: impl FnOnce() -> T) -> Checked<T> {
         self.require(self.depth.get() < MAX_DEPTH, TOO_DEEP)?;
         self.spend(WORK_PER_STEP)?;
         self.depth.update(|depth| depth + 1);

@@ -36,7 +36,7 @@ pub(super) struct Program {
 
 impl Program {
     /// Compiles a filter. The names of the variables start with `$`.
-    pub fn compile(code: &str, variables: &[(String, Val)]) -> Result<Program, String> {
+    pub(crate) fn compile(code: &str, variables: &[(String, Val)]) -> Result<Program, String> {
         let is_included = |name: &str| !OMITTED.split(' ').any(|omitted| omitted == name);
         // Of two native functions with the same name, jaq uses the first.
         let mut natives = functions::natives();
@@ -91,7 +91,7 @@ impl Program {
         })
     }
 
-    pub fn run(&self, input: Val) -> ValXs<'_, Val> {
+    pub(crate) fn run(&self, input: Val) -> ValXs<'_, Val> {
         let globals = Globals {
             lut: &self.filter.lut,
             limits: &self.limits,

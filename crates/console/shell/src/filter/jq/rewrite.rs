@@ -133,7 +133,7 @@ pub(super) struct Rewriter<'s> {
 }
 
 impl<'s> Rewriter<'s> {
-    pub fn new(arena: &'s Arena, builders: Vec<&'s str>) -> Self {
+    pub(crate) fn new(arena: &'s Arena, builders: Vec<&'s str>) -> Self {
         Rewriter {
             arena,
             builders,
@@ -143,7 +143,7 @@ impl<'s> Rewriter<'s> {
         }
     }
 
-    pub fn definition(&mut self, definition: &mut Def<&'s str>) {
+    pub(crate) fn definition(&mut self, definition: &mut Def<&'s str>) {
         self.term(&mut definition.body);
     }
 

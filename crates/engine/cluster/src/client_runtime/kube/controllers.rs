@@ -58,7 +58,7 @@ struct NodeHeartbeat {
 }
 
 impl ControllerManager {
-    pub fn new(workers: u8, pods: u8) -> ControllerManager {
+    pub(crate) fn new(workers: u8, pods: u8) -> ControllerManager {
         ControllerManager {
             initial_deployment: Some(InitialDeployment { workers, pods }),
             last_pod_number: 0,
@@ -139,7 +139,7 @@ impl ControllerManager {
     }
 
     /// Returns the controller manager's current activity, for display. `crashed` lists the workers that are down.
-    pub fn status(
+    pub(crate) fn status(
         &self,
         objects: &Objects,
         crashed: impl Iterator<Item = u8>,

@@ -17,7 +17,7 @@ pub(crate) struct Kubelet {
 
 impl Kubelet {
     /// Creates the kubelet of a newly booted worker, with no running pods.
-    pub fn new(worker: u8) -> Kubelet {
+    pub(crate) fn new(worker: u8) -> Kubelet {
         Kubelet {
             worker_number: worker,
             running_pods: BTreeMap::new(),

@@ -43,7 +43,7 @@ struct LeaseUsage {
 }
 
 impl RequestGenerator {
-    pub fn new(
+    pub(crate) fn new(
         workload: Workload,
         workload_id: u64,
         client: ClientId,
@@ -63,14 +63,14 @@ impl RequestGenerator {
     }
 
     /// Samples the delay until the next request, in microseconds.
-    pub fn next_delay_us(&mut self) -> u64 {
+    pub(crate) fn next_delay_us(&mut self) -> u64 {
         let max_delay_us = 2_000_000 / self.workload.per_second;
         self.rng.random_range(0..=max_delay_us).max(1)
     }
 
     /// Remembers the revision of the key that a completed request read or wrote, for use in later compare-and-swaps. If
     /// the request failed because a lease wasn't found, forgets the current lease instead.
-    pub fn record_outcome(&mut self, call: &Call, outcome: &Outcome) {
+    pub(crate) fn record_outcome(&mut self, call: &Call, outcome: &Outcome) {
         let Outcome::Answered(call_response) = outcome else {
             if *outcome == Outcome::Failed(KvError::LeaseNotFound.into()) {
                 self.current_lease = None;
@@ -101,12 +101,12 @@ impl RequestGenerator {
     }
 
     /// Returns the number of requests generated so far, which is also the sequence number of the next request.
-    pub fn request_count(&self) -> u64 {
+    pub(crate) fn request_count(&self) -> u64 {
         self.request_count
     }
 
     /// Generates the next random request.
-    pub fn next_request(&mut self) -> Request {
+    pub(crate) fn next_request(&mut self) -> Request {
         self.request_count += 1;
         let number = self.choose_key();
         let key = format_key(number);

@@ -336,7 +336,7 @@ impl Clip {
         self.session
             .advance(outcome.since(self.session.now()).max(1));
         let has_setup = !self.captions.is_empty() || setup_write_time(&self.session).is_some();
-        self.track = EventTrack::after_setup(&self.session, has_setup.then_some(self.start));
+        self.track = EventTrack::new(&self.session, has_setup.then_some(self.start));
         self.markers = action_markers(&self.actions, &self.track);
         self.outcome_time = outcome;
         self.range.to = outcome.max(self.range.from);

@@ -4,8 +4,8 @@ use quorum_cluster::Action;
 use quorum_kv::Request;
 use quorum_timeline::RecordedAction;
 use quorum_view::playground::EventTrack;
-pub use quorum_view::wording::labels::lossy_text;
-pub use quorum_view::wording::text_width::{display_width, truncate_value};
+pub(crate) use quorum_view::wording::labels::lossy_text;
+pub(crate) use quorum_view::wording::text_width::{display_width, truncate_value};
 use quorum_words::tr;
 
 /// The width of a label's character on a phone, in percent of the track.

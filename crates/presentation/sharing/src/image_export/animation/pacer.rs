@@ -106,7 +106,7 @@ pub(super) struct Pacer {
 
 impl Pacer {
     /// Starts at the playhead of `session`.
-    pub fn new(
+    pub(crate) fn new(
         session: Session,
         end: SimTime,
         goal: PacerGoal,
@@ -114,7 +114,7 @@ impl Pacer {
         heartbeat_steps: HeartbeatSteps,
     ) -> Pacer {
         let start = session.position();
-        let inputs = SpeedInputs::in_scenario(&session, Some(&heartbeat_steps));
+        let inputs = SpeedInputs::new(&session, Some(&heartbeat_steps));
         let earlier = captions.partition_point(|it| it.from < start);
         let is_mid_step = captions.get(earlier).is_none_or(|it| it.from != start);
         let scanner = Scanner::new(session);
@@ -142,7 +142,7 @@ impl Pacer {
     }
 
     /// Plays up to the next event. Returns `false` once the goal is reached.
-    pub fn advance(&mut self) -> bool {
+    pub(crate) fn advance(&mut self) -> bool {
         let session = self.scanner.session();
         let (from, applied) = (session.position(), applied_entries(session));
         let is_quiet = self.is_quiet();
@@ -233,7 +233,7 @@ impl Pacer {
             .is_some_and(|it| (it.step, it.time) == (session.steps(), session.now()));
         let has_applied =
             !has_workload(world) && !world.has_kubernetes() && applied != applied_entries(session);
-        self.inputs = SpeedInputs::in_scenario(session, Some(&self.heartbeat_steps));
+        self.inputs = SpeedInputs::new(session, Some(&self.heartbeat_steps));
         if is_action {
             self.known_sentences.clear();
             self.sentence.0 = None;

@@ -73,7 +73,7 @@ impl ReplicationView {
     }
 
     /// Fills in [`MemberValue::other_keys`], which takes time linear in the number of keys.
-    pub fn count_other_keys(&mut self, session: &Session, cache: &Cache) {
+    pub(crate) fn count_other_keys(&mut self, session: &Session, cache: &Cache) {
         for value in &mut self.values {
             let member = session.world().member(value.member);
             if let Some(store) = member.and_then(|it| cache.crashed_stores.kv_store_of(it)) {
@@ -90,7 +90,7 @@ impl ReplicationView {
     }
 
     /// Returns the index of the member's side in [`Self::partition_sides`], or `None` if there is no partition.
-    pub fn side_index(&self, member: NodeId) -> Option<usize> {
+    pub(crate) fn side_index(&self, member: NodeId) -> Option<usize> {
         let mut sides = self.partition_sides.iter();
         sides.position(|side| side.members.contains(&member))
     }

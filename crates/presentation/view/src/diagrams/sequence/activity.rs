@@ -57,7 +57,7 @@ type Channel = (NodeId, NodeId, Option<Term>, bool);
 
 impl Scan {
     /// Scans the events in `from..=to`.
-    pub fn new(trace: Trace, from: SimTime, to: SimTime) -> Scan {
+    pub(crate) fn new(trace: Trace, from: SimTime, to: SimTime) -> Scan {
         let mut scan = Scan::default();
         let mut last_delivery: Option<&TraceEvent> = None;
         let events = trace.between(SimTime(from.0.saturating_sub(LOOKBACK_US)), to.after(1));
@@ -82,7 +82,7 @@ impl Scan {
 
     /// Returns whether a message is hidden with the heartbeats: a heartbeat or its response that confirms no read, or
     /// an empty append or acknowledgement that repeats an earlier one. A message with a visible effect never is.
-    pub fn is_routine(&self, flight: FlightId, packet: &Packet) -> bool {
+    pub(crate) fn is_routine(&self, flight: FlightId, packet: &Packet) -> bool {
         (is_keep_alive(packet) || self.redundant_messages.binary_search(&flight).is_ok())
             && !self.effective_messages.contains(&flight)
     }

@@ -31,7 +31,10 @@ impl Episode {
     /// Returns the episode that started last before the playhead, joined with the earlier ones that belong to it:
     /// concurrent requests, or the candidacies since the last leader was elected, such as those of a split vote.
     /// `reach_us` limits how much earlier those start.
-    pub fn latest(session: &Session, lookback_us: &dyn Fn(EpisodeKind) -> u64) -> Option<Episode> {
+    pub(crate) fn latest(
+        session: &Session,
+        lookback_us: &dyn Fn(EpisodeKind) -> u64,
+    ) -> Option<Episode> {
         let mut recent = recent_episodes(session, &isolated_members(session.world()));
         // The futile elections of a minority are shown only if nothing else has happened since the fault.
         if recent

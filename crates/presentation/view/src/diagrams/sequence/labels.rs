@@ -56,7 +56,7 @@ pub struct LabelPlacer {
 
 impl LabelPlacer {
     /// Adds a candidate label centred on `at`.
-    pub fn propose(
+    pub(crate) fn propose(
         &mut self,
         priority: LabelPriority,
         at: Point,

@@ -33,7 +33,7 @@ use quorum_base::enum_table;
 use quorum_cluster::{Address, OperationId};
 use quorum_raft::{Index, NodeId, Term};
 use quorum_sim::FlightId;
-use quorum_timeline::{Position, Session};
+use quorum_timeline::Position;
 
 /// The visible time range, size and selection of a sequence diagram.
 #[derive(Clone, Copy, PartialEq, Debug)]
@@ -71,7 +71,7 @@ pub struct Diagram {
 #[cfg(test)]
 impl Diagram {
     /// Returns the number of shapes with the given style.
-    pub fn count(&self, style: ShapeStyle) -> usize {
+    pub(crate) fn count(&self, style: ShapeStyle) -> usize {
         let shapes = self.shapes.iter();
         shapes.filter(|shape| shape.style == style).count()
     }
@@ -198,11 +198,6 @@ impl ShapeStyle {
     pub fn follows_playhead(self) -> bool {
         matches!(self, ShapeStyle::AfterPlayhead | ShapeStyle::Playhead)
     }
-}
-
-/// Lays out the sequence diagram for the visible time range of a run, with all its messages.
-pub fn sequence(session: &Session, options: &DiagramOptions) -> Diagram {
-    Figure::new(session, options, FigureKind::WithHeartbeats).diagram
 }
 
 impl Diagram {

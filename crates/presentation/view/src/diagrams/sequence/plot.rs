@@ -149,7 +149,7 @@ impl Plot {
     }
 
     /// Returns the ticks of the time axis, as x coordinate and label.
-    pub fn axis(&self) -> Vec<(f64, String)> {
+    pub(crate) fn axis(&self) -> Vec<(f64, String)> {
         let step = nice_tick_step((MIN_TICK_GAP_PX / self.px_per_us()).ceil() as u64);
         let ticks = tick_times(self.window.start(), self.window.to(), step);
         ticks

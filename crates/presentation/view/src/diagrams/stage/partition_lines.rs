@@ -37,7 +37,7 @@ pub fn polyline(points: &[Point]) -> String {
 }
 
 /// Returns whether the directed link from `from` to `to` is cut.
-pub fn is_cut(links: &[LinkView], from: Address, to: Address) -> bool {
+pub(crate) fn is_cut(links: &[LinkView], from: Address, to: Address) -> bool {
     let mut cut_links = links.iter().filter(|link| link.cut);
     cut_links.any(|link| (link.from, link.to) == (from, to))
 }

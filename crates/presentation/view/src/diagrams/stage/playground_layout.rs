@@ -62,7 +62,7 @@ fn ring_beside_meter(ids: &[NodeId], default_layout: &StageLayout) -> Option<Sta
 
 /// Divides the stage among the `sides` of a partition, and places the meters and labels where they cover nothing.
 /// `sides` must be ordered largest first.
-pub fn layout_partition(
+pub(crate) fn layout_partition(
     layout: &StageLayout,
     sides: &[Vec<NodeId>],
     cards: &[ClientRectAndEndpoint],

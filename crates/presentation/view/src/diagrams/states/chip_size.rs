@@ -25,17 +25,17 @@ impl MinNameFontSize {
     }
 
     /// Returns the height of `count` chips of one line, one above the other.
-    pub fn column_height(self, count: usize) -> f64 {
+    pub(crate) fn column_height(self, count: usize) -> f64 {
         (self.line_height() + GAP) * count as f64 - GAP
     }
 
     /// Returns the factor by which the other sizes of a chip grow with its name.
-    pub fn zoom(self) -> f64 {
+    pub(crate) fn zoom(self) -> f64 {
         (self.0 / FULL_NAME_FONT_SIZE).max(1.0)
     }
 
     /// Returns the smallest chip that has `lines` lines, which is 1 or 2.
-    pub fn chip_size(self, lines: u8) -> (f64, f64) {
+    pub(crate) fn chip_size(self, lines: u8) -> (f64, f64) {
         let (min_size, height) = match lines {
             1 => (ONE_LINE_SIZE, self.line_height()),
             _ => (TWO_LINE_SIZE, self.line_height() / NAME_SHARE),

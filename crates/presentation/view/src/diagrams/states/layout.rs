@@ -66,7 +66,7 @@ struct LayoutRequirements<'a> {
 }
 
 impl Layout {
-    pub fn new(transitions: &[Transition], members: usize, viewport: Viewport) -> Layout {
+    pub(crate) fn new(transitions: &[Transition], members: usize, viewport: Viewport) -> Layout {
         let has_pre_vote = transitions.iter().any(|it| it.to == PreCandidate);
         let roles: &[Role] = if has_pre_vote {
             &[Follower, PreCandidate, Candidate, Leader]

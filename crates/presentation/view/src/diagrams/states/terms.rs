@@ -17,7 +17,7 @@ pub(super) struct Leadership {
 }
 
 impl Leadership {
-    pub fn contains(&self, at: Position) -> bool {
+    pub(crate) fn contains(&self, at: Position) -> bool {
         self.from.step <= at.step && self.to.is_none_or(|to| at.step < to.step)
     }
 }

@@ -112,7 +112,7 @@ pub(super) struct RoleHistory {
 }
 
 impl RoleHistory {
-    pub fn new(events: &[ElectionEvent], options: &Options) -> RoleHistory {
+    pub(crate) fn new(events: &[ElectionEvent], options: &Options) -> RoleHistory {
         let mut history = RoleHistory {
             transitions: default_transitions(options),
             forced_campaign_transitions: Vec::new(),
@@ -157,7 +157,7 @@ impl RoleHistory {
     }
 
     /// Returns the label of `transition`, as [`Transition::conditions`] does.
-    pub fn label(&self, transition: Transition) -> String {
+    pub(crate) fn label(&self, transition: Transition) -> String {
         match self.latest_change(transition) {
             None if self.forced_campaign_transitions.contains(&transition) => {
                 tr!("states.told").to_owned()
@@ -167,7 +167,7 @@ impl RoleHistory {
     }
 
     /// Returns the change that has just taken `transition`, if any.
-    pub fn latest_change(&self, transition: Transition) -> Option<&RoleChange> {
+    pub(crate) fn latest_change(&self, transition: Transition) -> Option<&RoleChange> {
         self.latest_changes
             .iter()
             .rfind(|it| it.transition == transition)

@@ -9,20 +9,21 @@ mod text;
 mod window;
 
 pub(crate) use outages::OutageLabelsFn;
+pub(crate) use outages::outage_texts;
 pub use outages::{OutageView, outage_summary};
 pub use requests::{RequestMark, is_time_dependent};
 pub(crate) use requests::{describe_request, oldest_pending_request};
+pub use text::decimal_places;
+pub(crate) use text::describe_last_action;
+pub use text::leaderless_text;
 pub(crate) use text::{TimelineFormatter, describe_hover, describe_playhead};
-pub use text::{describe_last_action, leaderless_text};
 pub use window::Window;
-pub use {outages::outage_texts, text::decimal_places};
 
 use quorum_base::SharedSort;
 use quorum_raft::{NodeId, Term};
 use quorum_sim::SimTime;
 use quorum_timeline::{
-    BranchId, Marker, MarkerKind, MemberStatus, Outage, Position, RunSummary, Session,
-    StatusInterval,
+    BranchId, Marker, MarkerKind, MemberStatus, Position, RunSummary, Session, StatusInterval,
 };
 
 /// The minimum width of a bar in a member's lane. A narrower bar is absorbed by the next one.
@@ -131,15 +132,6 @@ pub struct BranchView {
     pub actions: usize,
 }
 
-/// Lays out the part of the session's current branch that lies in `window`, for a timeline `width` pixels wide.
-pub fn timeline(session: &Session, window: Window, width: u32) -> TimelineView {
-    let end = session.end().time;
-    let labels = |outage: &Outage| outage_texts(outage, end);
-    let mut view = lay_out(session.summary(), window, width, end, &labels);
-    add_session_details(session, &mut view);
-    view
-}
-
 /// Adds the branches, and removes request marks that would mislead.
 pub(crate) fn add_session_details(session: &Session, view: &mut TimelineView) {
     view.branches = branches(session, view.window, view.width);
@@ -154,7 +146,7 @@ pub(crate) fn add_session_details(session: &Session, view: &mut TimelineView) {
 
 /// Lays out a timeline from the summary of a simulation run or a real incident, which ends at `end`. `labels` returns
 /// the candidate labels of an outage.
-pub fn lay_out(
+pub(crate) fn lay_out(
     summary: &RunSummary,
     window: Window,
     width: u32,
@@ -333,7 +325,12 @@ pub fn branches(session: &Session, window: Window, width: u32) -> Vec<BranchView
 
 /// Returns up to three timeline markers near `x`, most important first. Commit markers are excluded, because the
 /// timeline already shows each write as a request latency mark.
-pub fn markers_near(summary: &RunSummary, window: Window, width: u32, x: u32) -> Vec<Marker> {
+pub(crate) fn markers_near(
+    summary: &RunSummary,
+    window: Window,
+    width: u32,
+    x: u32,
+) -> Vec<Marker> {
     let from = window.time_at(x.saturating_sub(HIT_RADIUS_PX), width);
     let to = window.time_at(x.saturating_add(HIT_RADIUS_PX), width);
     let mut found = markers_between(summary.non_commit_markers(), from, to).to_vec();
@@ -343,7 +340,7 @@ pub fn markers_near(summary: &RunSummary, window: Window, width: u32, x: u32) ->
 }
 
 /// Returns whether any network link was cut at `time`.
-pub fn is_partitioned(summary: &RunSummary, time: SimTime) -> bool {
+pub(crate) fn is_partitioned(summary: &RunSummary, time: SimTime) -> bool {
     let mut cuts = summary.partitions().iter();
     cuts.any(|cut| cut.from.time <= time && cut.to.is_none_or(|to| time < to.time))
 }

@@ -60,7 +60,7 @@ pub(crate) fn outage_bands(
 
 /// Returns the candidate labels of an outage, longest first: `write outage · 1.6 s`, `1.6 s`. An ongoing outage is
 /// measured up to `end`.
-pub fn outage_texts(outage: &Outage, end: SimTime) -> Vec<String> {
+pub(crate) fn outage_texts(outage: &Outage, end: SimTime) -> Vec<String> {
     let time = format_duration(outage.duration_us(end));
     if outage.is_startup() {
         vec![

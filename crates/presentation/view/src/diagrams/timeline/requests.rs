@@ -271,7 +271,6 @@ pub(crate) fn describe_request(session: &Session, id: OperationId, now: SimTime)
 
 #[cfg(test)]
 mod tests {
-    use super::super::timeline;
     use super::*;
     use crate::test_support::{send, three_members};
     use quorum_cluster::{Action, ClientId, Links, Workload};
@@ -301,7 +300,7 @@ mod tests {
     }
 
     fn full_timeline(session: &Session) -> TimelineView {
-        timeline(session, Window::full(session.end().time), WIDTH)
+        <dyn crate::Scene>::timeline(session, Window::full(session.end().time), WIDTH)
     }
 
     #[test]

@@ -36,7 +36,7 @@ fn playhead_text(session: &Session) -> String {
 
 fn full_timeline(session: &Session) -> TimelineView {
     let window = Window::full(session.latest_end_time());
-    timeline(session, window, WIDTH)
+    <dyn crate::Scene>::timeline(session, window, WIDTH)
 }
 
 /// Returns a run with an election, a crash and restart of the leader, and a partition that heals.
@@ -109,7 +109,7 @@ fn outage_band_is_labelled_with_its_duration() {
         span_us: widths * all[1].duration_us(session.end().time),
     };
     for (widths, label) in [(2, &*name), (20, &*lasted), (100, "")] {
-        let near = timeline(&session, zoomed(widths), WIDTH);
+        let near = <dyn crate::Scene>::timeline(&session, zoomed(widths), WIDTH);
         assert_eq!(near.outages[0].label, label);
         assert!(near.outages[0].to.abs_diff(WIDTH / widths as u32) <= 1);
     }
@@ -117,10 +117,12 @@ fn outage_band_is_labelled_with_its_duration() {
         from: SimTime::ZERO,
         span_us: 1_000_000,
     };
-    let label = timeline(&session, start, WIDTH).outages[0].label.clone();
+    let label = <dyn crate::Scene>::timeline(&session, start, WIDTH).outages[0]
+        .label
+        .clone();
     assert!(label.starts_with("starting up · "), "{label}");
     assert!(view.outages.iter().all(|outage| outage.from < outage.to));
-    let near = timeline(&session, zoomed(2), WIDTH);
+    let near = <dyn crate::Scene>::timeline(&session, zoomed(2), WIDTH);
     let text = hover_text(&session, &near, WIDTH / 4);
     assert!(text.contains(&name), "{text}");
     let text = hover_text(&session, &near, WIDTH * 3 / 4);
@@ -142,14 +144,20 @@ fn ongoing_outage_is_labelled_with_duration_so_far() {
     };
     session.act(Action::CutLinks { links }).unwrap();
     session.advance(2_000);
-    let last = timeline(&session, window, WIDTH).outages.pop().unwrap();
+    let last = <dyn crate::Scene>::timeline(&session, window, WIDTH)
+        .outages
+        .pop()
+        .unwrap();
     assert_eq!((last.to, &*last.label), (WIDTH, ""), "no label fits yet");
     assert!(is_time_dependent(session.summary(), session.now()));
     session.advance(98_000);
     let (from, end) = (session.summary().outages()[1].from, session.end().time);
     let lasted = format_duration(end.since(from.time));
     let name = format!("write outage · {lasted}");
-    assert_eq!(timeline(&session, window, WIDTH).outages[0].label, name);
+    assert_eq!(
+        <dyn crate::Scene>::timeline(&session, window, WIDTH).outages[0].label,
+        name
+    );
     let later = hover_text(&session, &full_timeline(&session), WIDTH - 1);
     assert!(!later.contains("outage"), "after the run's end: {later}");
     let summary = summary(&session).unwrap();
@@ -190,7 +198,7 @@ fn bar_and_tick_counts_are_bounded_by_width() {
         session.act(Action::Restart { member }).unwrap();
         session.advance(15_000);
     }
-    let view = timeline(&session, Window::full(session.end().time), 200);
+    let view = <dyn crate::Scene>::timeline(&session, Window::full(session.end().time), 200);
     let marks = session.summary().non_commit_markers().len();
     assert!(marks > 400, "{marks}");
     for lane in &view.lanes {
@@ -222,7 +230,7 @@ fn only_what_is_in_the_window_is_drawn() {
         from: SimTime(crash.at.time.0 - 1_000),
         span_us: 2_000,
     };
-    let near = timeline(&session, window, WIDTH);
+    let near = <dyn crate::Scene>::timeline(&session, window, WIDTH);
     assert!(near.ticks.len() < all.ticks.len());
     let tick = near
         .ticks
@@ -398,7 +406,7 @@ fn axis_labels_are_round_and_spaced() {
         from: SimTime(1_234_000),
         span_us: 10_000,
     };
-    let view = timeline(&session, near, WIDTH);
+    let view = <dyn crate::Scene>::timeline(&session, near, WIDTH);
     assert_eq!(view.axis[0].1, "1.234 s");
     assert_eq!(view.axis[1].1, "1.235 s");
 }
@@ -411,7 +419,10 @@ fn short_outage_stays_visible_in_long_run() {
     session.act(Action::Crash { member }).unwrap();
     session.advance(100_000_000);
     let window = Window::full(session.end().time);
-    let band = timeline(&session, window, 100).outages.pop().unwrap();
+    let band = <dyn crate::Scene>::timeline(&session, window, 100)
+        .outages
+        .pop()
+        .unwrap();
     let from = window.x_at(crashed, 100);
     assert_eq!((band.from, band.to), (from, from + 2));
 }

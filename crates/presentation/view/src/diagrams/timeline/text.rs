@@ -91,7 +91,7 @@ pub(crate) fn describe_playhead(
 }
 
 /// Describes the last user action before the playhead, which is the one that undo reverts, e.g. `infra2 crashed`.
-pub fn describe_last_action(session: &Session) -> Option<String> {
+pub(crate) fn describe_last_action(session: &Session) -> Option<String> {
     let action = session.last_action()?;
     let trace = session.branch_trace();
     let mut events = trace

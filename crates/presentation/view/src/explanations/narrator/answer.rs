@@ -54,12 +54,7 @@ pub struct QuorumOverlap {
 }
 
 /// Explains the sentence at the playhead. Returns `None` unless [`Narration::has_answer`](super::Narration::has_answer).
-pub fn answer(session: &Session) -> Option<Answer> {
-    answer_with_naming(session, EntryNaming::Value)
-}
-
-/// Like [`answer`], with a choice of how entries are named.
-pub fn answer_with_naming(session: &Session, naming: EntryNaming) -> Option<Answer> {
+pub fn answer(session: &Session, naming: EntryNaming) -> Option<Answer> {
     match choose_claim(session).0 {
         Claim::Event(EventClaim::Failure(event)) => explain_failure(session, &event),
         claim @ Claim::Commit(CommitClaim::Committed { leader, .. }) => explain_claim(

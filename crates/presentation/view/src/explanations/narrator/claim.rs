@@ -25,7 +25,7 @@ pub(super) enum Claim {
 
 impl Claim {
     /// Returns the claim's messages, and the values for their placeholders.
-    pub fn describe<'a>(&self, session: &'a Session) -> (Statement, Placeholders<'a>) {
+    pub(crate) fn describe<'a>(&self, session: &'a Session) -> (Statement, Placeholders<'a>) {
         let mut args = Placeholders::new(session);
         let statement = match self {
             Claim::Commit(claim) => claim.describe(&mut args),

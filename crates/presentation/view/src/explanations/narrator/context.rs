@@ -36,7 +36,7 @@ pub(super) struct Facts<'a> {
 }
 
 impl<'a> Facts<'a> {
-    pub fn new(session: &'a Session) -> Facts<'a> {
+    pub(crate) fn new(session: &'a Session) -> Facts<'a> {
         let world = session.world();
         let (leader, has_load) = (leader_with_quorum(world), has_workload(world));
         let groups = connected_groups(world);
@@ -55,22 +55,22 @@ impl<'a> Facts<'a> {
     }
 
     /// Counts the voters among `members`.
-    pub fn tally(&self, members: &mut dyn Iterator<Item = NodeId>) -> Tally {
+    pub(crate) fn tally(&self, members: &mut dyn Iterator<Item = NodeId>) -> Tally {
         Tally::new(&self.voters, &members.collect::<Vec<_>>())
     }
 
     /// Returns whether a request comes from neither a workload nor a Kubernetes component.
-    pub fn is_from_user(&self, operation: &Operation) -> bool {
+    pub(crate) fn is_from_user(&self, operation: &Operation) -> bool {
         !operation.client.is_kube_component() && self.world.workload_of(operation.client).is_none()
     }
 
     /// Returns the user's recent requests, newest first.
-    pub fn recent_requests(&self) -> impl Iterator<Item = &'a Operation> {
+    pub(crate) fn recent_requests(&self) -> impl Iterator<Item = &'a Operation> {
         let recent = self.session.operations().iter().rev().take(MAX_RECENT);
         recent.filter(|it| !self.has_load && self.is_from_user(it))
     }
 
-    pub fn recent_writes(&self) -> impl Iterator<Item = (&'a Operation, WriteState)> {
+    pub(crate) fn recent_writes(&self) -> impl Iterator<Item = (&'a Operation, WriteState)> {
         let writes = self
             .recent_requests()
             .filter(|it| it.request().is_some_and(Request::is_write));
@@ -78,7 +78,7 @@ impl<'a> Facts<'a> {
     }
 
     /// Returns whether the user has taken an action that matches `test` at or after `time`.
-    pub fn has_acted_since(&self, time: SimTime, test: fn(&Action) -> bool) -> bool {
+    pub(crate) fn has_acted_since(&self, time: SimTime, test: fn(&Action) -> bool) -> bool {
         let recent = self.session.past_actions().take(MAX_RECENT);
         recent
             .take_while(|it| it.time >= time)
@@ -87,7 +87,7 @@ impl<'a> Facts<'a> {
 
     /// Returns the user's last request if it has just ended and the user hasn't acted since, and the last moment to
     /// report it. That leaves time to ask *Why?*.
-    pub fn lingering_request(&self) -> Option<(&'a Operation, SimTime)> {
+    pub(crate) fn lingering_request(&self) -> Option<(&'a Operation, SimTime)> {
         let request = self.recent_requests().next()?;
         let (at, _) = request.returned.as_ref()?;
         let until = at.after(RESULT_SHOWN_US);
@@ -96,7 +96,7 @@ impl<'a> Facts<'a> {
     }
 
     /// Returns whether a member has become leader or lost that role after `time`. An earlier result is then old news.
-    pub fn has_leader_changed_since(&self, time: SimTime) -> bool {
+    pub(crate) fn has_leader_changed_since(&self, time: SimTime) -> bool {
         self.session
             .summary()
             .member_timelines()
@@ -115,18 +115,18 @@ impl<'a> Facts<'a> {
     }
 
     /// Returns the commit, election or crash that happens at the very position of the playhead.
-    pub fn marker_at_playhead(&self) -> Option<&'a MarkerKind> {
+    pub(crate) fn marker_at_playhead(&self) -> Option<&'a MarkerKind> {
         let latest = markers_newest_first(self.session).next()?;
         (latest.at == self.session.position()).then_some(&latest.what)
     }
 
     /// Returns whether a workload or the Kubernetes demo writes all the time.
-    pub fn has_background_traffic(&self) -> bool {
+    pub(crate) fn has_background_traffic(&self) -> bool {
         self.has_load || self.world.has_kubernetes()
     }
 
     /// Returns the voters that an active leader is connected to, if they are less than a quorum.
-    pub fn reachable_voters_if_no_quorum(&self, leader: &Node) -> Option<Tally> {
+    pub(crate) fn reachable_voters_if_no_quorum(&self, leader: &Node) -> Option<Tally> {
         self.world
             .member(leader.id())
             .filter(|it| is_running_unpaused(it))?;
@@ -139,7 +139,7 @@ impl<'a> Facts<'a> {
     /// Returns the index and term in the request that `decision` answers: a candidate's last entry, or the entry that
     /// precedes those in an AppendEntries request. Also returns the request. Returns `None` unless the step delivered
     /// exactly one such request.
-    pub fn position_in_request(
+    pub(crate) fn position_in_request(
         &self,
         decision: &TraceEvent,
         from: NodeId,
@@ -204,7 +204,7 @@ pub(super) struct ClientRequest {
 }
 
 impl ClientRequest {
-    pub fn new(operation: &Operation) -> ClientRequest {
+    pub(crate) fn new(operation: &Operation) -> ClientRequest {
         ClientRequest {
             id: operation.id,
             client: operation.client,

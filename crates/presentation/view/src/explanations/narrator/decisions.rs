@@ -17,7 +17,7 @@ use quorum_sim::SimTime;
 impl Facts<'_> {
     /// Returns the latest notable event that still matches the cluster's state, and the last moment to show it.
     /// `shows_demo` says that the status line otherwise describes the Kubernetes demo instead of etcd.
-    pub fn latest_decision(&self, shows_demo: bool) -> Option<(Claim, SimTime)> {
+    pub(crate) fn latest_decision(&self, shows_demo: bool) -> Option<(Claim, SimTime)> {
         let is_busy = shows_demo || self.has_load;
         // Normally, claims about the cluster's state cover crashes, partitions and elections.
         let reports_all = shows_demo || !has_standard_quorums(self.world);

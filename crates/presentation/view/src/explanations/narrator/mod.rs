@@ -33,13 +33,13 @@ mod subjects;
 mod tests;
 
 pub use crate::text::course::LessonLink;
-pub use answer::{Answer, QuorumOverlap, answer};
+pub use answer::{Answer, QuorumOverlap};
 pub use reading::READING_US;
 pub use reading::ReadingTimer;
 pub use scanner::{Scanner, SentenceId};
 pub use stepping::{step_to_next_sentence, step_to_previous_sentence, suits_sentence_steps};
 pub use {
-    answer::{answer_for_commit, answer_for_missing_key, answer_for_no_op, answer_with_naming},
+    answer::{answer, answer_for_commit, answer_for_missing_key, answer_for_no_op},
     outlook::Outlook,
     placeholders::EntryNaming,
 };

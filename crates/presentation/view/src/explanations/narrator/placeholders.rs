@@ -47,7 +47,7 @@ pub(super) struct Placeholders<'a> {
 
 impl<'a> Placeholders<'a> {
     /// Starts with the cluster's size and quorum, which any message may use.
-    pub fn new(session: &'a Session) -> Placeholders<'a> {
+    pub(crate) fn new(session: &'a Session) -> Placeholders<'a> {
         let mut all = Placeholders {
             session,
             values: Vec::new(),
@@ -66,7 +66,7 @@ impl<'a> Placeholders<'a> {
     }
 
     /// Translates a message, and capitalizes its first word unless that is a name or a value.
-    pub fn fill(&self, key: Key) -> Vec<TextSpan> {
+    pub(crate) fn fill(&self, key: Key) -> Vec<TextSpan> {
         let is_filled = |part| !matches!(part, TemplatePart::Placeholder(name) if self.values.iter().all(|it| it.0 != name));
         debug_assert!(
             template_parts(key).all(is_filled),
@@ -118,7 +118,7 @@ impl<'a> Placeholders<'a> {
         }
     }
 
-    pub fn request(&mut self, request: ClientRequest) -> &mut Self {
+    pub(crate) fn request(&mut self, request: ClientRequest) -> &mut Self {
         let operation = find_operation(self.session.operations(), request.id);
 
         self.attempt = operation.and_then(|it| attempt_number(self.session, it));
@@ -130,7 +130,7 @@ impl<'a> Placeholders<'a> {
             .member("via", request.via)
     }
 
-    pub fn read_value(&mut self, read: OperationId, value: Option<&str>) -> &mut Self {
+    pub(crate) fn read_value(&mut self, read: OperationId, value: Option<&str>) -> &mut Self {
         let key =
             find_operation(self.session.operations(), read).and_then(|it| it.request()?.key());
         let key = key.map(|it| lossy_text(it)).unwrap_or_default();
@@ -141,7 +141,7 @@ impl<'a> Placeholders<'a> {
         self.add("value", text)
     }
 
-    pub fn entry(&mut self, entry: EntryId) -> &mut Self {
+    pub(crate) fn entry(&mut self, entry: EntryId) -> &mut Self {
         let write = entry
             .write
             .and_then(|id| find_operation(self.session.operations(), id));
@@ -170,24 +170,24 @@ impl<'a> Placeholders<'a> {
         })
     }
 
-    pub fn tally(&mut self, tally: &Tally) -> &mut Self {
+    pub(crate) fn tally(&mut self, tally: &Tally) -> &mut Self {
         self.text("n", &tally.counted_voters.len())
             .voters(tally.voter_count)
             .list(&tally.counted_voters)
     }
 
-    pub fn voters(&mut self, count: usize) -> &mut Self {
+    pub(crate) fn voters(&mut self, count: usize) -> &mut Self {
         self.text("total", &count).text("quorum", &majority(count))
     }
 
-    pub fn list(&mut self, members: &[NodeId]) -> &mut Self {
+    pub(crate) fn list(&mut self, members: &[NodeId]) -> &mut Self {
         match members {
             [] => self.text("list", &tr!("vital.none")),
             _ => self.text("list", &self.names().comma_separated(members)),
         }
     }
 
-    pub fn vote(&mut self, pre: bool) -> &mut Self {
+    pub(crate) fn vote(&mut self, pre: bool) -> &mut Self {
         self.text(
             "vote",
             &if pre {
@@ -198,27 +198,27 @@ impl<'a> Placeholders<'a> {
         )
     }
 
-    pub fn names(&self) -> Names {
+    pub(crate) fn names(&self) -> Names {
         Names::from_world(self.session.world())
     }
 
-    pub fn leader(&mut self, id: NodeId) -> &mut Self {
+    pub(crate) fn leader(&mut self, id: NodeId) -> &mut Self {
         self.member("leader", id)
     }
 
-    pub fn member(&mut self, name: &'static str, id: NodeId) -> &mut Self {
+    pub(crate) fn member(&mut self, name: &'static str, id: NodeId) -> &mut Self {
         self.add(
             name,
             TextSpan::Member(id, term_of(self.session.world(), id)),
         )
     }
 
-    pub fn text(&mut self, name: &'static str, value: &dyn Display) -> &mut Self {
+    pub(crate) fn text(&mut self, name: &'static str, value: &dyn Display) -> &mut Self {
         self.add(name, text_span(value))
     }
 
     /// Sets a placeholder, replacing any earlier value.
-    pub fn add(&mut self, name: &'static str, value: TextSpan) -> &mut Self {
+    pub(crate) fn add(&mut self, name: &'static str, value: TextSpan) -> &mut Self {
         self.values.retain(|it| it.0 != name);
         self.values.push((name, value));
         self

@@ -120,7 +120,7 @@ pub(super) fn verbatim_statement(text: Vec<TextSpan>) -> Statement {
 }
 
 impl Statement {
-    pub fn text(&self, args: &Placeholders) -> Vec<TextSpan> {
+    pub(crate) fn text(&self, args: &Placeholders) -> Vec<TextSpan> {
         match &self.sentence {
             Sentence::Message(key) => args.fill(*key),
             Sentence::Verbatim(text) => text.clone(),
@@ -128,7 +128,7 @@ impl Statement {
     }
 
     /// Shares the reading time of `message`, which this sentence continues or varies. Resets the instance.
-    pub fn with_gist_message(mut self, message: Key) -> Statement {
+    pub(crate) fn with_gist_message(mut self, message: Key) -> Statement {
         self.gist = Gist {
             message: Some(message),
             instance: None,
@@ -137,28 +137,28 @@ impl Statement {
     }
 
     /// Asks for new reading time whenever `instance` changes.
-    pub fn with_instance(mut self, instance: Instance) -> Statement {
+    pub(crate) fn with_instance(mut self, instance: Instance) -> Statement {
         self.gist.instance = Some(instance);
         self
     }
 
-    pub fn with_details(self, details: Option<Topic>) -> Statement {
+    pub(crate) fn with_details(self, details: Option<Topic>) -> Statement {
         Statement { details, ..self }
     }
 
-    pub fn about_request(self, request: ClientRequest) -> Statement {
+    pub(crate) fn about_request(self, request: ClientRequest) -> Statement {
         self.with_details(Some(Topic::Operation(request.id)))
             .with_instance(Instance::Request(request.id))
     }
 
-    pub fn about_entry(mut self, entry: EntryId) -> Statement {
+    pub(crate) fn about_entry(mut self, entry: EntryId) -> Statement {
         self.entry = Some(entry);
         self.with_details(Some(Topic::Entry(entry.index, entry.term)))
             .with_instance(Instance::Entry(entry.index))
     }
 
     /// Makes *Step* stop at one short of the quorum and at the quorum, whatever the cluster's size.
-    pub fn with_quorum_stops(self, tally: &Tally) -> Statement {
+    pub(crate) fn with_quorum_stops(self, tally: &Tally) -> Statement {
         match tally.missing() {
             0 => self.with_stop_policy(StopPolicy::AtQuorum),
             1 => self.with_stop_policy(StopPolicy::Always),
@@ -166,21 +166,21 @@ impl Statement {
         }
     }
 
-    pub fn with_stop_policy(self, with_stop_policy: StopPolicy) -> Statement {
+    pub(crate) fn with_stop_policy(self, with_stop_policy: StopPolicy) -> Statement {
         Statement {
             with_stop_policy,
             ..self
         }
     }
 
-    pub fn good(self) -> Statement {
+    pub(crate) fn good(self) -> Statement {
         Statement {
             tone: WriteTone::Good,
             ..self
         }
     }
 
-    pub fn warning(self) -> Statement {
+    pub(crate) fn warning(self) -> Statement {
         Statement {
             tone: WriteTone::Warning,
             ..self

@@ -31,12 +31,14 @@ mod tests {
 
     #[test]
     fn status_line_is_styled_and_a_value_stays_verbatim() {
-        let mut narration = Narration::default();
-        narration.text = vec![
-            TextSpan::Member(NodeId(2), Term(1)),
-            TextSpan::Text(" **cannot commit** ".into()),
-            TextSpan::Code("**a**\n</text>".into()),
-        ];
+        let narration = Narration {
+            text: vec![
+                TextSpan::Member(NodeId(2), Term(1)),
+                TextSpan::Text(" **cannot commit** ".into()),
+                TextSpan::Code("**a**\n</text>".into()),
+            ],
+            ..Narration::default()
+        };
         let runs: Vec<_> = StyledText::of_status_line(&narration, &Names::default())
             .runs()
             .collect();

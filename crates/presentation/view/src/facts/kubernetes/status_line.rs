@@ -34,7 +34,7 @@ pub(crate) enum DemoClaim {
 
 impl DemoClaim {
     /// Returns `None` if there is no demo, or if etcd is blocking its startup.
-    pub fn new(session: &Session) -> Option<DemoClaim> {
+    pub(crate) fn new(session: &Session) -> Option<DemoClaim> {
         let (world, kube) = (session.world(), session.world().kubernetes_status()?);
         let can_change = world.is_write_available() && kube.controllers != Controllers::AreRefused;
         Some(match kube.controllers {
@@ -49,7 +49,7 @@ impl DemoClaim {
         })
     }
 
-    pub fn text(self) -> String {
+    pub(crate) fn text(self) -> String {
         let key = match self {
             DemoClaim::Starting => key!("shop.opens"),
             DemoClaim::NoWorker => key!("shop.no-worker"),

@@ -108,7 +108,7 @@ pub fn command_views(
 }
 
 /// Returns whether a member is partitioned from every other member, in both directions.
-pub fn is_isolated(world: &World, id: NodeId) -> bool {
+pub(crate) fn is_isolated(world: &World, id: NodeId) -> bool {
     let mut others = world.members().map(Member::id).filter(|other| *other != id);
     others.all(|other| !world.connected(id, other) && !world.connected(other, id))
 }

@@ -20,7 +20,7 @@ enum_table! {
 
 impl Unit {
     /// Returns the power of ten that converts a displayed value to the stored integer, such as 1000 for ms to µs.
-    pub fn scale(self) -> i64 {
+    pub(crate) fn scale(self) -> i64 {
         self.spec().0
     }
 
@@ -51,7 +51,7 @@ pub struct NumberSpec {
 }
 
 impl NumberSpec {
-    pub const fn new(name: Key, unit: Unit, default: i64, min: i64, max: i64) -> NumberSpec {
+    pub(crate) const fn new(name: Key, unit: Unit, default: i64, min: i64, max: i64) -> NumberSpec {
         NumberSpec {
             name,
             unit,

@@ -186,7 +186,7 @@ pub fn parse_ms(text: &str, max_us: u64) -> Result<u64, String> {
 
 impl FieldInput {
     /// Returns the translation key of the input's label.
-    pub const fn label_key(&self) -> Key {
+    pub(crate) const fn label_key(&self) -> Key {
         match self {
             FieldInput::Number(spec) => spec.name,
             FieldInput::Limit(name) | FieldInput::Switch(name) => *name,
@@ -261,7 +261,7 @@ impl SetFromU64 for ReadMode {
 }
 
 /// Returns the names of the Raft rules that are disabled in `options`.
-pub fn disabled_rule_names(options: &WorldOptions) -> Vec<&'static str> {
+pub(crate) fn disabled_rule_names(options: &WorldOptions) -> Vec<&'static str> {
     let off = options.raft.rules.switched_off();
     off.map(|rule: Rule| rule.info().name).collect()
 }

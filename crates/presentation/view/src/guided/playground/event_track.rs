@@ -22,12 +22,8 @@ pub struct EventTrack {
 }
 
 impl EventTrack {
-    pub fn new(session: &Session) -> EventTrack {
-        EventTrack::after_setup(session, None)
-    }
-
-    /// Like [`EventTrack::new`], but starts at the end of a scenario's setup, if that is given.
-    pub fn after_setup(session: &Session, setup_end: Option<Position>) -> EventTrack {
+    /// Builds the track of the current branch. It starts at the end of a scenario's setup, if that is given.
+    pub fn new(session: &Session, setup_end: Option<Position>) -> EventTrack {
         let (end, recording) = (session.end().time.0, session.recording());
         let actions = recording.actions_after_setup();
         // The default cluster's first write is not the user's.

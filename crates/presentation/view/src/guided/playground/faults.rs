@@ -46,7 +46,7 @@ pub fn crashed_members(world: &World) -> Vec<NodeId> {
     ids.filter(|id| !is_running(world, *id)).collect()
 }
 
-pub fn is_partitioned(world: &World) -> bool {
+pub(crate) fn is_partitioned(world: &World) -> bool {
     connected_groups(world).len() > 1
 }
 

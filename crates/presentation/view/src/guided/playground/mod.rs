@@ -5,21 +5,19 @@
 
 mod event_track;
 pub mod experiments;
-mod faults;
+pub(crate) mod faults;
 #[cfg(test)]
 mod tests;
 mod tour;
 pub(crate) mod track_segments;
 
 pub use crate::facts::reads::ReadResult;
-pub use crate::requests::client_cards::{
-    CLIENT_IDS, ClientCard, ClientSettings, MAX_VALUE_CHARS, failover_target,
-};
+pub use crate::requests::client_cards::{CLIENT_IDS, ClientCard, ClientSettings};
 pub use crate::requests::outcomes::WriteTracker;
 pub use crate::requests::request_views::{ClientCommand, ReadView, RequestHeader, RequestView};
 pub use crate::requests::writes::{DropCause, Response, WriteState, WriteTone, WriteView};
 pub use event_track::EventTrack;
-pub use faults::{CrashButton, crash_button, crashed_members, is_partitioned, partition_action};
+pub use faults::{CrashButton, crash_button, crashed_members, partition_action};
 pub use tour::{Prompt, TOUR_CLUSTER_SIZE, TOUR_STEP_COUNT, Tour, TourHighlight};
 pub use track_segments::TrackSegment;
 

@@ -441,16 +441,15 @@ fn translations_of_comments_survive_an_inserted_line() {
         ..*original
     };
     quorum_words::set_language(quorum_words::Language::Portuguese);
-    assert_eq!(
-        translate_comment(original, 3, "?"),
-        "Os membros elegem um líder."
-    );
-    assert_eq!(
-        translate_comment(&shifted, 4, "?"),
-        "Os membros elegem um líder."
-    );
-    assert_eq!(translate_comment(&shifted, 1, "?"), "?");
-    assert_eq!(translate_comment(&shifted, 3, "?"), "?");
+    let comment_at = |scenario: &Scenario, line| {
+        let outline = ScriptOutline::of_valid_script(scenario.script);
+        translated(
+            scenario,
+            outline.comments().find(|it| it.line == line).unwrap(),
+        )
+    };
+    assert_eq!(comment_at(original, 3), "Os membros elegem um líder.");
+    assert_eq!(comment_at(&shifted, 4), "Os membros elegem um líder.");
 }
 
 #[test]
@@ -478,8 +477,7 @@ fn chosen_elections_are_neither_narrated_nor_listed_as_actions() {
 fn chosen_election_has_no_marks() {
     let mut run = load("start 4 members with paper\n# One\nsplit-vote S1 S2\nelect S1");
     run.session.go_live();
-    let track =
-        crate::guided::playground::EventTrack::after_setup(&run.session, Some(run.usage.start));
+    let track = crate::guided::playground::EventTrack::new(&run.session, Some(run.usage.start));
     assert_eq!(track.action_markers, [0.0; 0]);
 }
 

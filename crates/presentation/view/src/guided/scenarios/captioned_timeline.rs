@@ -82,7 +82,7 @@ impl CaptionedTimeline {
     }
 
     /// Returns each view that a `view` line gives to some step, once.
-    pub fn views(&self) -> impl Iterator<Item = BlockView> {
+    pub(crate) fn views(&self) -> impl Iterator<Item = BlockView> {
         let all = BlockView::ALL.into_iter();
         all.filter(|view| self.views.contains(&Some(*view)))
     }

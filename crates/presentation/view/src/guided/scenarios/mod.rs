@@ -58,7 +58,7 @@ const LISTED_NAMES: [&str; 13] = [
 ];
 
 /// Returns the scenarios that the app lists, grouped by theme. Omits themes without any.
-pub fn listed_by_theme() -> impl Iterator<Item = (Theme, Vec<&'static Scenario>)> {
+pub(crate) fn listed_by_theme() -> impl Iterator<Item = (Theme, Vec<&'static Scenario>)> {
     let themes = Theme::ALL.into_iter().map(|theme| {
         let all = SCENARIOS.iter().filter(|scenario| scenario.theme == theme);
         let listed = all.filter(|scenario| LISTED_NAMES.contains(&scenario.name));
@@ -130,13 +130,6 @@ fn statement_lines(script: &str) -> impl Iterator<Item = usize> {
     lines.into_iter().skip(1)
 }
 
-/// Translates the English comment on `line` (1-based) of a scenario's script into the current UI language.
-pub fn translate_comment(scenario: &Scenario, line: usize, english: &'static str) -> &'static str {
-    let outline = ScriptOutline::of_valid_script(scenario.script);
-    let comment = outline.comments().find(|it| it.line == line);
-    comment.map_or(english, |it| tr_source(&comment_key(scenario, it), english))
-}
-
 /// Returns a comment of a scenario's script in the current UI language.
 pub fn translated(scenario: &Scenario, comment: &Comment) -> &'static str {
     tr_source(
@@ -179,7 +172,7 @@ impl ScriptTimeline {
     }
 
     /// Returns the number of script statements that have completed at `position`.
-    pub fn completed_steps(&self, position: Position) -> usize {
+    pub(crate) fn completed_steps(&self, position: Position) -> usize {
         let started = self.steps.partition_point(|step| step.start <= position);
         // A statement completes where the next one starts.
         started.saturating_sub(usize::from(position < self.end))

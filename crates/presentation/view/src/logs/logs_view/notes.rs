@@ -95,7 +95,7 @@ pub(crate) enum Note {
 
 impl Note {
     /// Returns the two entries that `member` has compared, each with its owner and with the result.
-    pub fn compared_entries(&self, member: NodeId) -> Option<[(NodeId, Index, bool); 2]> {
+    pub(crate) fn compared_entries(&self, member: NodeId) -> Option<[(NodeId, Index, bool); 2]> {
         let (sender, theirs, own, is_ok) = match *self {
             Note::Rejects { leader, index, .. } => (leader, index, index, false),
             Note::Accepts {
@@ -133,7 +133,7 @@ pub(crate) struct Notes<'a> {
 }
 
 impl<'a> Notes<'a> {
-    pub fn new(session: &'a Session) -> Notes<'a> {
+    pub(crate) fn new(session: &'a Session) -> Notes<'a> {
         let world = session.world();
         let mut leaders: Vec<&Node> = running_nodes(world)
             .filter(|it| it.role() == Role::Leader)
@@ -156,7 +156,7 @@ impl<'a> Notes<'a> {
     }
 
     /// Returns the leader whose progress a row shows: the newest one that reaches the member, or else the newest one.
-    pub fn leader_of(&self, id: NodeId) -> Option<&'a Node> {
+    pub(crate) fn leader_of(&self, id: NodeId) -> Option<&'a Node> {
         let cluster = |id| self.world.member(id).map(|it| it.data_dir_owner().cluster);
         let mut leaders = self.leaders.iter().copied().filter(|it| {
             it.id() == id || it.progress(id).is_some() && cluster(it.id()) == cluster(id)
@@ -167,7 +167,7 @@ impl<'a> Notes<'a> {
         near.or(leaders.next()).filter(|it| it.id() != id)
     }
 
-    pub fn member_note(&self, member: &Member) -> Option<Note> {
+    pub(crate) fn member_note(&self, member: &Member) -> Option<Note> {
         let Some(node) = node_of(self.world, member.id()) else {
             return Some(if member.is_shut_down() {
                 Note::ShutDown

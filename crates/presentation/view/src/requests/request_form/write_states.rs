@@ -54,7 +54,7 @@ impl WriteStates {
         }
     }
 
-    pub fn get(&self, operation: OperationId) -> Option<&WriteView> {
+    pub(crate) fn get(&self, operation: OperationId) -> Option<&WriteView> {
         self.writes
             .iter()
             .find(|write| write.operation == operation)

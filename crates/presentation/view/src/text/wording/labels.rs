@@ -210,7 +210,7 @@ fn describe_message(message: &Message, names: &Names) -> String {
 
 impl Names {
     /// Returns the reason for a refused vote as a clause, such as "the voter is already in term 3".
-    pub fn vote_refusal_text(&self, refusal: &VoteRefusal) -> String {
+    pub(crate) fn vote_refusal_text(&self, refusal: &VoteRefusal) -> String {
         match refusal {
             VoteRefusal::StaleTerm { current } => tr!("refusal.stale-term", term = current),
             VoteRefusal::AlreadyVoted { vote } => tr!("refusal.voted", member = self.member(*vote)),
@@ -229,7 +229,7 @@ impl Names {
     }
 
     /// Returns a short label for a log entry, such as `name=joe`, or `∅` for a no-op entry.
-    pub fn entry_label(&self, entry: &Entry) -> String {
+    pub(crate) fn entry_label(&self, entry: &Entry) -> String {
         match &entry.payload {
             Payload::Noop => "∅".to_owned(),
             Payload::Command(data) => {
@@ -290,7 +290,7 @@ pub fn format_call(call: &Call) -> String {
 }
 
 /// Formats a key-value request as an etcdctl command, such as `put name joe`.
-pub fn format_etcdctl_command(request: &Request) -> String {
+pub(crate) fn format_etcdctl_command(request: &Request) -> String {
     match request {
         Request::Put(put) => {
             let value = shell_quote(preview_value(&put.value).as_bytes());
@@ -306,7 +306,7 @@ pub fn format_etcdctl_command(request: &Request) -> String {
 }
 
 /// Returns the lines that etcdctl would print for a response.
-pub fn response_lines(answer: &CallResponse) -> Vec<String> {
+pub(crate) fn response_lines(answer: &CallResponse) -> Vec<String> {
     let body = match &answer.body {
         CallResponseBody::Store(response) => &response.body,
         CallResponseBody::Watch(watch) => {
@@ -341,7 +341,7 @@ pub fn lossy_text(bytes: &[u8]) -> String {
 }
 
 /// Formats a stored value for display. A long value is truncated and followed by its size in bytes.
-pub fn preview_value(bytes: &[u8]) -> String {
+pub(crate) fn preview_value(bytes: &[u8]) -> String {
     const MAX_PREVIEW_CHARS: usize = 160;
     let text = lossy_text(bytes);
     match text.char_indices().nth(MAX_PREVIEW_CHARS) {

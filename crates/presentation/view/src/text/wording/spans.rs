@@ -5,7 +5,7 @@ use quorum_words::{Key, TemplatePart, template_parts};
 use std::fmt::Display;
 
 /// Translates the message `key`, filling its placeholders with the spans in `args`. Unmatched placeholders are omitted.
-pub fn tr_spans(key: Key, args: &[(&str, TextSpan)]) -> Vec<TextSpan> {
+pub(crate) fn tr_spans(key: Key, args: &[(&str, TextSpan)]) -> Vec<TextSpan> {
     template_parts(key)
         .filter_map(|part| match part {
             TemplatePart::Literal(text) => Some(TextSpan::Text(text.to_owned())),
@@ -18,6 +18,6 @@ pub fn tr_spans(key: Key, args: &[(&str, TextSpan)]) -> Vec<TextSpan> {
 }
 
 /// Formats `value` as a plain-text span.
-pub fn text_span(value: impl Display) -> TextSpan {
+pub(crate) fn text_span(value: impl Display) -> TextSpan {
     TextSpan::Text(value.to_string())
 }

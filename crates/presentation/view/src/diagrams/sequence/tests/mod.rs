@@ -8,6 +8,7 @@ use crate::test_support::{send, three_members};
 use quorum_cluster::Action;
 use quorum_kv::Request;
 use quorum_sim::SimTime;
+use quorum_timeline::Session;
 
 const SIZE: (f64, f64) = (900.0, 400.0);
 
@@ -294,4 +295,8 @@ fn labels_one_heartbeat_per_round_and_every_append() {
         assert!(others.iter().all(|other| (other - x).abs() >= 120.0));
     }
     assert_eq!(named("append").len(), 2);
+}
+
+fn sequence(session: &Session, options: &DiagramOptions) -> Diagram {
+    Figure::new(session, options, FigureKind::WithHeartbeats).diagram
 }

@@ -36,7 +36,7 @@ impl StageLayout {
     /// Returns the longest interval in which a message's label covers no `taken` area or other message, or `None` if
     /// that is too short for reading it. `others` lists the earlier messages and the intervals in which their labels
     /// are shown; those labels take priority.
-    pub fn label_times_avoiding(
+    pub fn label_interval(
         &self,
         path: &Trajectory,
         others: &[(Trajectory, Option<LabelInterval>)],
@@ -110,7 +110,7 @@ mod tests {
         let layout = layout();
         let path = trajectory(&layout, 1, 3, 0);
         let (from, until) = layout
-            .label_times_avoiding(&path, &[], &member_areas(&layout))
+            .label_interval(&path, &[], &member_areas(&layout))
             .unwrap();
         let is_mid_flight = from > 100 && until < 900 && until - from > 300;
         assert!(is_mid_flight, "{from} {until}");
@@ -129,7 +129,7 @@ mod tests {
         let mut flights: Vec<(Trajectory, Option<LabelInterval>)> = Vec::new();
         for to in [2, 3, 4, 5] {
             let path = trajectory(&layout, 1, to, 0);
-            let shown = layout.label_times_avoiding(&path, &flights, &member_areas(&layout));
+            let shown = layout.label_interval(&path, &flights, &member_areas(&layout));
             flights.push((path, shown));
         }
         let shown = |now: u64| {
@@ -164,7 +164,7 @@ mod tests {
             ..trajectory(&layout, 1, 3, 0)
         };
         assert_eq!(
-            layout.label_times_avoiding(&near, &[], &member_areas(&layout)),
+            layout.label_interval(&near, &[], &member_areas(&layout)),
             None
         );
     }

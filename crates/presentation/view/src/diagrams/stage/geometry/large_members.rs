@@ -32,7 +32,7 @@ const CHAR_WIDTH_EM: f64 = 0.6;
 const MIN_CONDENSED_FONT_PX: f64 = 9.0;
 
 /// Returns whether a stage (cluster diagram) is large enough to draw the playground page's clients at full size.
-pub fn fits_full_client_cards((width, height): (f64, f64)) -> bool {
+pub(crate) fn fits_full_client_cards((width, height): (f64, f64)) -> bool {
     width >= 640.0 && height >= 400.0
 }
 
@@ -160,7 +160,11 @@ pub struct QuorumMeterSize {
 
 impl StageLayout {
     /// Places members on a ring with circles as large as possible, clear of the `reserved` areas.
-    pub fn with_large_members(ids: &[NodeId], size: (f64, f64), reserved: &[Rect]) -> StageLayout {
+    pub(crate) fn with_large_members(
+        ids: &[NodeId],
+        size: (f64, f64),
+        reserved: &[Rect],
+    ) -> StageLayout {
         // Few members would look lost at the size that suits a ring.
         let (across, down, limit) = match ids.len() {
             ..=1 => (5.0, 4.2, MAX_RADIUS_WITHOUT_RING),
@@ -255,7 +259,7 @@ impl StageLayout {
     }
 
     /// Returns the size of a quorum meter (vote or acknowledgement counter) with `rows` rows of one slot per voter.
-    pub fn quorum_meter_size(&self, rows: usize) -> QuorumMeterSize {
+    pub(crate) fn quorum_meter_size(&self, rows: usize) -> QuorumMeterSize {
         self.meter_size_with_heading(rows, self.fits_details())
     }
 

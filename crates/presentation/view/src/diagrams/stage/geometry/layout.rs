@@ -93,14 +93,14 @@ impl StageLayout {
 
     /// Returns the angle halfway between member `index` and the previous one. An `index` past the last member wraps
     /// around and adds a full turn.
-    pub fn gap_angle_before_member(&self, index: usize) -> f64 {
+    pub(crate) fn gap_angle_before_member(&self, index: usize) -> f64 {
         let count = self.members.len();
         let angle = |i: usize| self.members[i % count].angle + TAU * (i / count) as f64;
         (angle(index + count - 1) + angle(index + count)) / 2.0 - TAU
     }
 
     /// Returns the point at `angle` on the ring, with its distance from the centre multiplied by `scale`.
-    pub fn on_ring(&self, angle: f64, scale: f64) -> Point {
+    pub(crate) fn on_ring(&self, angle: f64, scale: f64) -> Point {
         let at = Point::on_unit_circle(angle);
         let (x, y) = self.axes;
         self.centre.moved(x * scale * at.x, y * scale * at.y)

@@ -13,7 +13,8 @@ pub(crate) mod placement;
 
 pub use kubernetes::{KubernetesLayout, POD_SIZE};
 pub use label_timing::{LabelInterval, Trajectory};
-pub use large_members::{MemberMetrics, QuorumMeterSize, fits_full_client_cards};
+pub(crate) use large_members::fits_full_client_cards;
+pub use large_members::{MemberMetrics, QuorumMeterSize};
 pub use layout::{LabelPlace, MemberPlace, StageLayout};
 pub use markers::{LABEL_OFFSET_PX, LabelSide, StageMarker};
 
@@ -75,7 +76,7 @@ impl Rect {
     }
 
     /// Returns the rectangle with these edges.
-    pub fn between(left: f64, top: f64, right: f64, bottom: f64) -> Rect {
+    pub(crate) fn between(left: f64, top: f64, right: f64, bottom: f64) -> Rect {
         Rect {
             left,
             top,
@@ -97,7 +98,7 @@ impl Rect {
         self.bottom - self.top
     }
 
-    pub fn centre(&self) -> Point {
+    pub(crate) fn centre(&self) -> Point {
         Point::new(
             self.left.midpoint(self.right),
             self.top.midpoint(self.bottom),
@@ -105,19 +106,19 @@ impl Rect {
     }
 
     /// Returns whether `point` lies inside the rectangle or on its edge.
-    pub fn contains_point(&self, point: Point) -> bool {
+    pub(crate) fn contains_point(&self, point: Point) -> bool {
         (self.left..=self.right).contains(&point.x) && (self.top..=self.bottom).contains(&point.y)
     }
 
     /// Returns the area of the intersection with `other`, in square pixels.
-    pub fn overlap(&self, other: &Rect) -> f64 {
+    pub(crate) fn overlap(&self, other: &Rect) -> f64 {
         let width = self.right.min(other.right) - self.left.max(other.left);
         let height = self.bottom.min(other.bottom) - self.top.max(other.top);
         width.max(0.0) * height.max(0.0)
     }
 
     /// Returns whether `other` lies entirely inside the rectangle.
-    pub fn contains_rect(&self, other: &Rect) -> bool {
+    pub(crate) fn contains_rect(&self, other: &Rect) -> bool {
         self.left <= other.left
             && self.top <= other.top
             && self.right >= other.right

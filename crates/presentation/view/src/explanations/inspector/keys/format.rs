@@ -4,7 +4,7 @@ use super::json;
 use std::fmt::Write;
 
 /// The maximum number of bytes of an etcd value to display. For pretty-printed JSON, the limit is twice this.
-pub const MAX_VALUE_BYTES_SHOWN: usize = 16_384;
+pub(crate) const MAX_VALUE_BYTES_SHOWN: usize = 16_384;
 const HEX_BYTES_PER_LINE: usize = 8;
 
 /// The detected format of an etcd value.
@@ -62,7 +62,7 @@ fn push_hex_escapes(text: &mut String, bytes: &[u8]) {
 }
 
 /// Detects the format of a value and formats it for multi-line display, truncating it if it is too long.
-pub fn format_value(value: &[u8]) -> FormattedValue {
+pub(crate) fn format_value(value: &[u8]) -> FormattedValue {
     let utf8 = std::str::from_utf8(value).ok().filter(|text| is_text(text));
     if let Some(text) = utf8.and_then(json::pretty_print) {
         let end = text.floor_char_boundary(2 * MAX_VALUE_BYTES_SHOWN);

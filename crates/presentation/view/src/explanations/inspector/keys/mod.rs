@@ -9,7 +9,8 @@ mod json;
 mod tests;
 
 pub use crate::text::wording::labels::clipped;
-pub use format::{FormattedValue, ValueFormat, escape_bytes, format_value};
+pub(crate) use format::format_value;
+pub use format::{FormattedValue, ValueFormat, escape_bytes};
 
 use crate::model::members::{lease_seconds_left, term_of};
 use bytes::Bytes;

@@ -56,7 +56,11 @@ fn first_apply_times(
 }
 
 impl<'a> BarPainter<'a> {
-    pub fn new(session: &'a Session, options: &'a OperationChartOptions, plot: &'a Plot) -> Self {
+    pub(crate) fn new(
+        session: &'a Session,
+        options: &'a OperationChartOptions,
+        plot: &'a Plot,
+    ) -> Self {
         let (mut conflicting, mut linearized) = (Vec::new(), Vec::new());
         for violation in session.branch_violations() {
             let (operations, order) = conflicting_and_linearized_ops(violation);
@@ -77,7 +81,7 @@ impl<'a> BarPainter<'a> {
         }
     }
 
-    pub fn draw_lanes(&self, diagram: &mut Diagram, lanes: &[KeyLane]) {
+    pub(crate) fn draw_lanes(&self, diagram: &mut Diagram, lanes: &[KeyLane]) {
         for lane in lanes {
             for bar in &lane.bars {
                 let y = lane.y + bar.row as f64 * ROW_HEIGHT + (ROW_HEIGHT - BAR_HEIGHT) / 2.0;

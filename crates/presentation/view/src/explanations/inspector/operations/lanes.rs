@@ -177,7 +177,7 @@ fn count_invoked_until(session: &Session, time: SimTime) -> usize {
 impl KeyLane {
     /// Assigns the lane's operations to rows so that their bars don't overlap, and returns the number of rows. The
     /// open-ended bar of a write with an unknown outcome reserves space only up to the time of the error response.
-    pub fn assign_rows(&mut self, plot: &Plot) -> usize {
+    pub(crate) fn assign_rows(&mut self, plot: &Plot) -> usize {
         let mut ends: Vec<(f64, usize)> = Vec::new();
         for index in 0..self.bars.len() {
             let operation = &self.bars[index].operation;

@@ -193,7 +193,9 @@ pub(crate) fn evidence_position(evidence: &Evidence) -> Position {
 
 /// Returns two lists of client operations for a safety violation. The first holds the operations whose responses are
 /// inconsistent. The second holds earlier operations that were still consistent, in linearization order.
-pub fn conflicting_and_linearized_ops(violation: &Violation) -> (&[OperationId], &[OperationId]) {
+pub(crate) fn conflicting_and_linearized_ops(
+    violation: &Violation,
+) -> (&[OperationId], &[OperationId]) {
     fn operation_ids(claim: &Observation) -> &[OperationId] {
         match claim {
             Observation::Contradict { operations } | Observation::Ordered { operations } => {

@@ -41,7 +41,7 @@ pub(crate) struct Context<'a> {
 // Searching the trace.
 
 impl<'a> Context<'a> {
-    pub fn new(session: &'a Session) -> Context<'a> {
+    pub(crate) fn new(session: &'a Session) -> Context<'a> {
         Context {
             session,
             world: session.world(),
@@ -52,7 +52,7 @@ impl<'a> Context<'a> {
 
     /// Returns a context whose trace searches cover only the `LOOKBACK_US` microseconds up to position `at`. This
     /// avoids a slow scan of the whole trace when the time of an event is already known.
-    pub fn with_latest_time(&self, at: Position) -> Context<'a> {
+    pub(crate) fn with_latest_time(&self, at: Position) -> Context<'a> {
         Context {
             latest_time: Some(at.time),
             names: self.names.clone(),
@@ -62,7 +62,7 @@ impl<'a> Context<'a> {
 
     /// Returns a context whose trace searches go backward from the response to `request`. Keeps the current search
     /// range instead if the request is `None`, has not succeeded, or took `LOOKBACK_US` or longer.
-    pub fn until_response_to(&self, request: Option<&Operation>) -> Context<'a> {
+    pub(crate) fn until_response_to(&self, request: Option<&Operation>) -> Context<'a> {
         let responded_at = request.and_then(|request| match request.returned.as_ref()? {
             (at, Outcome::Answered(_)) if at.since(request.called) < LOOKBACK_US => Some(*at),
             _ => None,
@@ -75,14 +75,17 @@ impl<'a> Context<'a> {
     }
 
     /// Finds the latest timeline marker (election, crash, etc.) that matches `pred`, at or before the playhead.
-    pub fn last_marker_position(&self, pred: &dyn Fn(&MarkerKind) -> bool) -> Option<Position> {
+    pub(crate) fn last_marker_position(
+        &self,
+        pred: &dyn Fn(&MarkerKind) -> bool,
+    ) -> Option<Position> {
         let (markers, now) = (self.session.summary().markers(), self.world.steps());
         let mut past = markers.iter().rev().filter(|marker| marker.at.step <= now);
         Some(past.find(|marker| pred(&marker.what))?.at)
     }
 
     /// Returns the latest position, up to the playhead, at which a member stopped being leader.
-    pub fn leaderless_since(&self) -> Option<Position> {
+    pub(crate) fn leaderless_since(&self) -> Option<Position> {
         let now = self.world.steps();
         let timelines = self.session.summary().member_timelines();
         let ends = timelines.iter().filter_map(|lane| {
@@ -113,7 +116,7 @@ impl<'a> Context<'a> {
 
     /// Finds the first network partition during `span` that cuts member `from` off from any of `others`. Returns the
     /// partition's start and the members of `others` that became unreachable.
-    pub fn find_partition(
+    pub(crate) fn find_partition(
         &self,
         from: NodeId,
         others: &[NodeId],
@@ -134,7 +137,7 @@ impl<'a> Context<'a> {
     }
 
     /// Returns the trace events in this context's search range, latest first.
-    pub fn events_rev(&self) -> impl Iterator<Item = &'a TraceEvent> + use<'a> {
+    pub(crate) fn events_rev(&self) -> impl Iterator<Item = &'a TraceEvent> + use<'a> {
         let trace = self.session.trace();
         let events = match self.latest_time {
             None => trace.iter(),
@@ -147,19 +150,25 @@ impl<'a> Context<'a> {
     }
 
     /// Returns the trace events of one simulation step, latest first.
-    pub fn events_in_step(&self, step: u64) -> impl Iterator<Item = &'a TraceEvent> + use<'a> {
+    pub(crate) fn events_in_step(
+        &self,
+        step: u64,
+    ) -> impl Iterator<Item = &'a TraceEvent> + use<'a> {
         let events = self.events_rev().skip_while(move |event| event.step > step);
         events.take_while(move |event| event.step == step)
     }
 
     /// Returns the latest trace event that matches `pred`.
-    pub fn last_event(&self, pred: &dyn Fn(&TraceEventKind) -> bool) -> Option<&'a TraceEvent> {
+    pub(crate) fn last_event(
+        &self,
+        pred: &dyn Fn(&TraceEventKind) -> bool,
+    ) -> Option<&'a TraceEvent> {
         self.events_rev().find(|event| pred(&event.fact))
     }
 
     /// Returns the latest trace event that matches `pred` among the last `MAX_SCAN_EVENTS`. The limit avoids scanning
     /// the whole trace for an event that may never have happened.
-    pub fn find_recent_event(
+    pub(crate) fn find_recent_event(
         &self,
         pred: &dyn Fn(&TraceEventKind) -> bool,
     ) -> Option<&'a TraceEvent> {
@@ -169,7 +178,7 @@ impl<'a> Context<'a> {
 
     /// Finds the latest trace event that matches `start`. Returns that event, followed by the later events that match
     /// `pred`, oldest first.
-    pub fn events_since_last_match(
+    pub(crate) fn events_since_last_match(
         &self,
         start: &dyn Fn(&TraceEventKind) -> bool,
         pred: &dyn Fn(&TraceEventKind) -> bool,
@@ -189,7 +198,7 @@ impl<'a> Context<'a> {
     }
 
     /// Finds a Raft message in flight from `from` to `to` that matches `pred`.
-    pub fn find_in_flight(
+    pub(crate) fn find_in_flight(
         &self,
         from: NodeId,
         to: NodeId,
@@ -203,7 +212,7 @@ impl<'a> Context<'a> {
     }
 
     /// Searches recent trace events for the last lost Raft message from `from` to `to` that matches `pred`.
-    pub fn last_message_loss(
+    pub(crate) fn last_message_loss(
         &self,
         from: NodeId,
         to: NodeId,
@@ -231,12 +240,12 @@ pub(super) fn raft_envelope(packet: &Packet) -> Option<&Envelope> {
 
 impl Context<'_> {
     /// Returns a text span for a member's name. The name is coloured by the member's current Raft term.
-    pub fn name_span(&self, id: NodeId) -> TextSpan {
+    pub(crate) fn name_span(&self, id: NodeId) -> TextSpan {
         TextSpan::Member(id, term_of(self.world, id))
     }
 
     /// Describes a trace event as one reason in an explanation. Returns `None` if the event has no description.
-    pub fn event_reason(&self, event: &TraceEvent) -> Option<Reason> {
+    pub(crate) fn event_reason(&self, event: &TraceEvent) -> Option<Reason> {
         let described = self.names.describe_in_session(self.session, event)?;
         Some(Reason {
             text: described.spans,
@@ -246,12 +255,12 @@ impl Context<'_> {
     }
 
     /// Creates a sentence of an explanation from the i18n message `key`, whose only placeholder is the member's name.
-    pub fn member_reason(&self, member: NodeId, at: Option<Position>, key: Key) -> Reason {
+    pub(crate) fn member_reason(&self, member: NodeId, at: Option<Position>, key: Key) -> Reason {
         new_reason(at, key, &[("member", self.name_span(member))])
     }
 
     /// Returns the view model of a Raft rule. Always `Some`, so that it can be assigned to `Explanation::rule`.
-    pub fn rule_view(&self, rule: Rule) -> Option<RuleView> {
+    pub(crate) fn rule_view(&self, rule: Rule) -> Option<RuleView> {
         let off = !self.session.options().raft.rules.is_on(rule);
         Some(RuleView {
             description: rules::description(rule),
@@ -308,7 +317,7 @@ impl Explanation {
 
 impl Context<'_> {
     /// Explains why a member is down: it crashed or failed to start. Returns `None` if it is running.
-    pub fn down_reason(&self, id: NodeId) -> Option<Reason> {
+    pub(crate) fn down_reason(&self, id: NodeId) -> Option<Reason> {
         let member = self.world.member(id)?;
         if member.server().is_some() {
             return None;
@@ -328,7 +337,7 @@ impl Context<'_> {
 
     /// Explains why messages from `from` have no effect at `to`: the receiver is down or paused, the link is cut, or a
     /// TLS certificate has expired. Returns `None` if none of these applies.
-    pub fn unreachable_reason(&self, from: NodeId, to: NodeId) -> Option<Reason> {
+    pub(crate) fn unreachable_reason(&self, from: NodeId, to: NodeId) -> Option<Reason> {
         if let Some(down) = self.down_reason(to) {
             return Some(down);
         }
@@ -344,7 +353,7 @@ impl Context<'_> {
     }
 
     /// Returns a reason saying that the member's process is paused, or `None` if it isn't.
-    pub fn paused_reason(&self, id: NodeId) -> Option<Reason> {
+    pub(crate) fn paused_reason(&self, id: NodeId) -> Option<Reason> {
         if !self.world.member(id)?.settings().paused {
             return None;
         }
@@ -357,7 +366,7 @@ impl Context<'_> {
     }
 
     /// Returns a reason saying that the member can't send messages until its disk write completes, if that is the case.
-    pub fn disk_wait_reason(&self, id: NodeId) -> Option<Reason> {
+    pub(crate) fn disk_wait_reason(&self, id: NodeId) -> Option<Reason> {
         if !self.world.member(id)?.server()?.node().awaits_disk() {
             return None;
         }
@@ -372,7 +381,7 @@ impl Context<'_> {
     }
 
     /// Returns a reason saying that the member's disk is stalled, or `None` if it isn't.
-    pub fn disk_stall_reason(&self, id: NodeId) -> Option<Reason> {
+    pub(crate) fn disk_stall_reason(&self, id: NodeId) -> Option<Reason> {
         if !self.world.member(id)?.settings().stalled {
             return None;
         }

@@ -68,7 +68,7 @@ pub enum CopyState {
 
 impl CopyState {
     /// Returns whether the member has the entry, in its log or in its snapshot.
-    pub fn is_present(self) -> bool {
+    pub(crate) fn is_present(self) -> bool {
         matches!(self, Self::Persisted | Self::Unsynced | Self::Snapshot)
     }
 }
@@ -176,7 +176,7 @@ impl EntryHistory {
         }
     }
 
-    pub fn copy_on_member(&self, member: NodeId) -> Option<&EntryCopy> {
+    pub(crate) fn copy_on_member(&self, member: NodeId) -> Option<&EntryCopy> {
         self.copies.iter().find(|copy| copy.member == member)
     }
 }

@@ -105,7 +105,7 @@ pub(super) struct MessageFate<'a> {
 }
 
 impl<'a> MessageFate<'a> {
-    pub fn from_send(ctx: &Context<'a>, sent: Option<&'a TraceEvent>) -> MessageFate<'a> {
+    pub(crate) fn from_send(ctx: &Context<'a>, sent: Option<&'a TraceEvent>) -> MessageFate<'a> {
         let flight = sent.and_then(|sent| Some(event_packet(&sent.fact)?.0));
         let is_about = |kind: &TraceEventKind| event_packet(kind).map(|(id, _)| id) == flight;
         let end = flight.and_then(|_| ctx.last_event(&is_about));

@@ -77,7 +77,7 @@ pub(in crate::explanations::narrator) enum CommitClaim {
 
 impl CommitClaim {
     #[rustfmt::skip]
-    pub fn describe(&self, args: &mut Placeholders) -> Statement {
+    pub(crate) fn describe(&self, args: &mut Placeholders) -> Statement {
         match *self {
             Self::Replicating { leader, entry, ref acks, is_sent } => {
                 args.leader(leader).entry(entry).tally(acks);
@@ -167,7 +167,7 @@ fn describe_commit(acks: &Tally, is_late: bool, is_from_earlier_term: bool) -> S
 
 impl<'a> Facts<'a> {
     /// Reports the commit that the last event has decided, even if no meter shows it.
-    pub fn commit_in_last_step(&self) -> Option<CommitClaim> {
+    pub(crate) fn commit_in_last_step(&self) -> Option<CommitClaim> {
         let &MarkerKind::Committed(index) = self.marker_at_playhead().filter(|_| !self.has_load)?
         else {
             return None;
@@ -188,7 +188,7 @@ impl<'a> Facts<'a> {
     }
 
     /// Reports a leader's no-op entry, if that is the last entry that it has committed.
-    pub fn no_op_commit(&self, leader: NodeId) -> Option<CommitClaim> {
+    pub(crate) fn no_op_commit(&self, leader: NodeId) -> Option<CommitClaim> {
         let node = node_of(self.world, leader).filter(|_| !self.has_background_traffic())?;
         let entry = node.entry(node.commit_index())?;
         let acks = Tally::new(&node.conf().voters, &acked_members(node, entry.index));
@@ -211,7 +211,7 @@ impl<'a> Facts<'a> {
     }
 
     /// Reports the commit that a meter shows, unless the user has acted since or the leader is blocked.
-    pub fn just_committed(&self) -> Option<CommitClaim> {
+    pub(crate) fn just_committed(&self) -> Option<CommitClaim> {
         let meter = self
             .meters
             .iter()
@@ -221,7 +221,7 @@ impl<'a> Facts<'a> {
     }
 
     /// Keeps reporting a commit for a while after its meter has gone, so that there is time to ask *Why?*.
-    pub fn lingering_commit(&self) -> Option<CommitClaim> {
+    pub(crate) fn lingering_commit(&self) -> Option<CommitClaim> {
         let leader = self
             .leader
             .filter(|_| self.commit_shown_until().is_some())?;
@@ -238,7 +238,7 @@ impl<'a> Facts<'a> {
             .filter(|_| !gave_up_since)
     }
 
-    pub fn commit_shown_until(&self) -> Option<SimTime> {
+    pub(crate) fn commit_shown_until(&self) -> Option<SimTime> {
         self.recent_requests()
             .find(|it| !is_setup_write(self.session, it))?;
         let (_, at) = find_commit(self.session, committed_index(self.session))?;
@@ -284,7 +284,7 @@ impl<'a> Facts<'a> {
     }
 
     /// Reports the entry that a meter is counting.
-    pub fn entry_in_progress(&self) -> Option<CommitClaim> {
+    pub(crate) fn entry_in_progress(&self) -> Option<CommitClaim> {
         self.meters.iter().find_map(|meter| self.replication(meter))
     }
 
@@ -320,7 +320,7 @@ impl<'a> Facts<'a> {
     }
 
     /// Reports an uncommitted entry that has no meter, such as a new leader's no-op entry.
-    pub fn uncommitted_tail(&self) -> Option<CommitClaim> {
+    pub(crate) fn uncommitted_tail(&self) -> Option<CommitClaim> {
         let leader = self.leader.filter(|_| !self.has_background_traffic())?;
         let first = leader
             .commit_index()
@@ -332,7 +332,7 @@ impl<'a> Facts<'a> {
     }
 
     /// Reports a write that is in a log, but that no leader can commit.
-    pub fn stuck_entry(&self, write: &Operation) -> Option<CommitClaim> {
+    pub(crate) fn stuck_entry(&self, write: &Operation) -> Option<CommitClaim> {
         if !matches!(
             write_state(self.session, write),
             WriteState::NoQuorum | WriteState::Uncommitted | WriteState::Indeterminate
@@ -375,7 +375,7 @@ impl<'a> Facts<'a> {
 
     /// Reports the newest write that was sent since the previous healing, and is discarded now that the network has
     /// healed again.
-    pub fn discarded_by_healing(&self) -> Option<CommitClaim> {
+    pub(crate) fn discarded_by_healing(&self) -> Option<CommitClaim> {
         let leader = self
             .leader
             .filter(|_| safety_properties_hold(self.session))?;

@@ -81,7 +81,7 @@ pub(in crate::explanations::narrator) enum ElectionClaim {
 
 impl ElectionClaim {
     #[rustfmt::skip]
-    pub fn describe(&self, args: &mut Placeholders) -> Statement {
+    pub(crate) fn describe(&self, args: &mut Placeholders) -> Statement {
         match *self {
             Self::Campaign { candidate, term, pre, ref votes } => {
                 args.member("member", candidate).text("term", &term).tally(votes);
@@ -210,7 +210,7 @@ pub(super) fn leader_topic(session: &Session, expected: Option<NodeId>) -> Optio
 
 impl Facts<'_> {
     /// Reports the election that the last event has decided, even if no meter shows it.
-    pub fn election_in_last_step(&self) -> Option<ElectionClaim> {
+    pub(crate) fn election_in_last_step(&self) -> Option<ElectionClaim> {
         let &MarkerKind::Elected(leader, term) = self.marker_at_playhead()? else {
             return None;
         };
@@ -224,7 +224,7 @@ impl Facts<'_> {
     }
 
     /// Reports an election that can reach a quorum, or its result until the user acts.
-    pub fn election(&self) -> Option<ElectionClaim> {
+    pub(crate) fn election(&self) -> Option<ElectionClaim> {
         self.meters
             .iter()
             .find_map(|meter| self.metered_election(meter))
@@ -288,7 +288,7 @@ impl Facts<'_> {
 
     /// Reports the highest-term candidate that reaches no quorum, or else the first such pre-vote. The user's last
     /// action keeps its own sentence until a campaign starts.
-    pub fn campaign_without_quorum(&self) -> Option<ElectionClaim> {
+    pub(crate) fn campaign_without_quorum(&self) -> Option<ElectionClaim> {
         let acted = self.session.last_action().map_or(0, |it| it.step);
         let candidates = self
             .without_quorum(Role::Candidate)
@@ -310,7 +310,7 @@ impl Facts<'_> {
 
     /// Returns the first member to run a pre-vote without a quorum, and the last moment to report it. Later attempts
     /// change no term, so they are no news.
-    pub fn first_failing_pre_vote(&self) -> Option<(&Node, SimTime)> {
+    pub(crate) fn first_failing_pre_vote(&self) -> Option<(&Node, SimTime)> {
         let (node, since) = self
             .without_quorum(Role::PreCandidate)
             .min_by_key(|it| it.1)?;
@@ -348,7 +348,7 @@ impl Facts<'_> {
         tallies.pop().filter(|_| tallies.is_empty())
     }
 
-    pub fn election_decision(
+    pub(crate) fn election_decision(
         &self,
         event: &TraceEvent,
         member: NodeId,

@@ -63,7 +63,7 @@ pub(in crate::explanations::narrator) enum Content {
 
 impl EventClaim {
     #[rustfmt::skip]
-    pub fn describe(&self, args: &mut Placeholders) -> Statement {
+    pub(crate) fn describe(&self, args: &mut Placeholders) -> Statement {
         match *self {
             Self::Event(ref event) | Self::Failure(ref event) => quote_event(args.session, event),
             Self::Kubernetes(demo) => verbatim_statement(vec![TextSpan::Text(demo.text())]),
@@ -129,7 +129,7 @@ fn event_text(session: &Session, event: &TraceEvent) -> Vec<TextSpan> {
 
 impl Facts<'_> {
     /// Reports a fault or a failure. `reports_all` adds crashes, partitions and elections, which other claims normally cover.
-    pub fn fault(&self, event: &TraceEvent, reports_all: bool) -> Option<EventClaim> {
+    pub(crate) fn fault(&self, event: &TraceEvent, reports_all: bool) -> Option<EventClaim> {
         let fact = &event.fact;
         if matches!(
             fact,
@@ -184,7 +184,7 @@ impl Facts<'_> {
     }
 
     /// Reports a member's decision that has no claim of its own, such as sending a snapshot.
-    pub fn other_decision(&self, event: &TraceEvent) -> Option<EventClaim> {
+    pub(crate) fn other_decision(&self, event: &TraceEvent) -> Option<EventClaim> {
         let TraceEventKind::Learned {
             member,
             event: decision,

@@ -107,7 +107,7 @@ pub(in crate::explanations::narrator) enum Health {
 
 impl HealthClaim {
     #[rustfmt::skip]
-    pub fn describe(&self, args: &mut Placeholders) -> Statement {
+    pub(crate) fn describe(&self, args: &mut Placeholders) -> Statement {
         match *self {
             Self::NoQuorum { ref running, ref cause } =>
                 describe_quorum_loss(cause, args.tally(running)).with_details(leader_topic(args.session, None)).warning(),
@@ -207,7 +207,7 @@ fn describe_health(health: &Health, args: &mut Placeholders) -> Statement {
 }
 
 impl Facts<'_> {
-    pub fn blocked_leader(&self) -> Option<HealthClaim> {
+    pub(crate) fn blocked_leader(&self) -> Option<HealthClaim> {
         let member = main_cluster_leader(self.world)?;
         if latest_election(self.session).is_some_and(|(id, ..)| id != member.id()) {
             return None;
@@ -243,7 +243,7 @@ impl Facts<'_> {
         })
     }
 
-    pub fn quorum_loss(&self) -> Option<HealthClaim> {
+    pub(crate) fn quorum_loss(&self) -> Option<HealthClaim> {
         if self.leader.is_some()
             || active_nodes(self.world).any(|node| could_lead(self.world, node))
         {
@@ -272,7 +272,7 @@ impl Facts<'_> {
     }
 
     /// Reports a leader that has been replaced, or that is about to hear of a higher term.
-    pub fn stale_leader(&self) -> Option<HealthClaim> {
+    pub(crate) fn stale_leader(&self) -> Option<HealthClaim> {
         let cluster_of = |id| Some(self.world.member(id)?.data_dir_owner().cluster);
         let winner = latest_election(self.session).map(|(id, ..)| id);
         let mut leaders = running_nodes(self.world).filter(|node| node.role() == Role::Leader);
@@ -293,7 +293,7 @@ impl Facts<'_> {
         })
     }
 
-    pub fn leader_without_quorum(&self) -> Option<HealthClaim> {
+    pub(crate) fn leader_without_quorum(&self) -> Option<HealthClaim> {
         let leader = leader_node(self.world)?;
         let reachable = self.reachable_voters_if_no_quorum(leader)?;
         Some(HealthClaim::LeaderWithoutQuorum {
@@ -302,7 +302,7 @@ impl Facts<'_> {
         })
     }
 
-    pub fn majority_side(&self) -> Option<HealthClaim> {
+    pub(crate) fn majority_side(&self) -> Option<HealthClaim> {
         let leader = self.leader?.id();
         let mut sides = partition_sides(self.world, &self.groups);
         sides.retain(|side| side.state != SideState::CannotCommit);
@@ -314,7 +314,7 @@ impl Facts<'_> {
         Some(HealthClaim::LeadsMajority { leader, side })
     }
 
-    pub fn leader_or_none(&self) -> HealthClaim {
+    pub(crate) fn leader_or_none(&self) -> HealthClaim {
         if let Some(node) = leader_node(self.world) {
             return HealthClaim::Leads {
                 leader: node.id(),
@@ -337,7 +337,7 @@ impl Facts<'_> {
         )
     }
 
-    pub fn two_leaders(&self) -> Option<HealthClaim> {
+    pub(crate) fn two_leaders(&self) -> Option<HealthClaim> {
         let node = self
             .session
             .checker()

@@ -56,7 +56,7 @@ pub(in crate::explanations::narrator) enum ReadClaim {
 
 impl ReadClaim {
     #[rustfmt::skip]
-    pub fn describe(&self, args: &mut Placeholders) -> Statement {
+    pub(crate) fn describe(&self, args: &mut Placeholders) -> Statement {
         match *self {
             Self::Read { read, is_serializable, ref response } => {
                 args.request(read);
@@ -118,7 +118,7 @@ fn source_of_result(is_serializable: bool) -> AnswerTemplate {
 
 impl Facts<'_> {
     /// Reports the pending read that a meter is counting.
-    pub fn read_in_progress(&self) -> Option<ReadClaim> {
+    pub(crate) fn read_in_progress(&self) -> Option<ReadClaim> {
         self.meters.iter().find_map(|meter| {
             let MeterSubject::Read(id) = meter.subject else {
                 return None;
@@ -135,7 +135,7 @@ impl Facts<'_> {
     }
 
     /// Reports any read that is pending, or that has succeeded with the event `response`.
-    pub fn read_status(
+    pub(crate) fn read_status(
         &self,
         operation: &Operation,
         response: Option<&TraceEvent>,
@@ -154,7 +154,7 @@ impl Facts<'_> {
     }
 
     /// Reports a read's result, or the reason why it has none.
-    pub fn read_outcome(&self, operation: &Operation) -> Option<ReadClaim> {
+    pub(crate) fn read_outcome(&self, operation: &Operation) -> Option<ReadClaim> {
         let (read, is_serializable) = (
             ClientRequest::new(operation),
             single_key_read(operation)?.serializable,

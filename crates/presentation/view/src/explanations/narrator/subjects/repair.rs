@@ -53,7 +53,7 @@ pub(in crate::explanations::narrator) enum RepairClaim {
 
 impl RepairClaim {
     #[rustfmt::skip]
-    pub fn describe(&self, args: &mut Placeholders) -> Statement {
+    pub(crate) fn describe(&self, args: &mut Placeholders) -> Statement {
         match *self {
             Self::Restarted { member, term, last_index } => {
                 args.member("member", member).text("term", &term).text("index", &last_index);
@@ -96,7 +96,7 @@ impl RepairClaim {
 }
 
 impl Facts<'_> {
-    pub fn restart(&self, action: &Action) -> Option<RepairClaim> {
+    pub(crate) fn restart(&self, action: &Action) -> Option<RepairClaim> {
         let Action::Restart { member } = *action else {
             return None;
         };
@@ -110,7 +110,7 @@ impl Facts<'_> {
         })
     }
 
-    pub fn log_decision(
+    pub(crate) fn log_decision(
         &self,
         event: &TraceEvent,
         member: NodeId,
@@ -143,7 +143,7 @@ impl Facts<'_> {
                     RepairClaim::NextIndexLowered {
                         leader: member,
                         member: follower,
-                        next_index: next_index,
+                        next_index,
                     },
                 )
             }
@@ -157,7 +157,7 @@ impl Facts<'_> {
         }
     }
 
-    pub fn members_behind(&self) -> Option<RepairClaim> {
+    pub(crate) fn members_behind(&self) -> Option<RepairClaim> {
         // With background traffic, the followers are always slightly behind.
         let leader = self.leader.filter(|_| !self.has_background_traffic())?;
         let is_behind = |node: &&Node| {

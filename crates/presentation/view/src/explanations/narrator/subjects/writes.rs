@@ -57,7 +57,7 @@ pub(in crate::explanations::narrator) enum WriteClaim {
 
 impl WriteClaim {
     #[rustfmt::skip]
-    pub fn describe(&self, args: &mut Placeholders) -> Statement {
+    pub(crate) fn describe(&self, args: &mut Placeholders) -> Statement {
         match *self {
             Self::Sending(write) => {
                 args.request(write);
@@ -128,7 +128,7 @@ fn describe_loss(cause: DropCause, args: &mut Placeholders) -> Statement {
 
 impl Facts<'_> {
     /// Reports the oldest write that is on its way to a log.
-    pub fn write_in_flight(&self) -> Option<WriteClaim> {
+    pub(crate) fn write_in_flight(&self) -> Option<WriteClaim> {
         let (operation, _) = self
             .recent_writes()
             .filter(|(_, state)| *state == WriteState::Sending)
@@ -155,7 +155,7 @@ impl Facts<'_> {
     }
 
     /// Reports a pending write that is in no log, and is not on its way to one.
-    pub fn stuck_write(&self, operation: &Operation) -> Option<WriteClaim> {
+    pub(crate) fn stuck_write(&self, operation: &Operation) -> Option<WriteClaim> {
         let write = ClientRequest::new(operation);
         match write_state(self.session, operation) {
             WriteState::Reconnecting => Some(WriteClaim::Reconnecting(write)),
@@ -169,14 +169,14 @@ impl Facts<'_> {
     }
 
     /// Reports a write that has ended with an error that leaves its outcome open.
-    pub fn gave_up(&self, operation: &Operation) -> Option<WriteClaim> {
+    pub(crate) fn gave_up(&self, operation: &Operation) -> Option<WriteClaim> {
         let is_open = matches!(operation.returned, Some((_, Outcome::Failed(error))) if !error.is_definite_failure());
         (is_open && operation.request()?.is_write() && !is_retried(self.session, operation))
             .then(|| WriteClaim::GaveUp(ClientRequest::new(operation)))
     }
 
     /// Keeps reporting a write's error, unless there is news about the cluster.
-    pub fn lingering_error(&self) -> Option<WriteClaim> {
+    pub(crate) fn lingering_error(&self) -> Option<WriteClaim> {
         let (write, _) = self.leader.and(self.lingering_request())?;
         let (at, _) = write.returned.as_ref()?;
         self.gave_up(write)
@@ -184,7 +184,7 @@ impl Facts<'_> {
     }
 
     /// Reports the OK for a put or a delete, unless a membership change leaves its quorum in doubt.
-    pub fn success(&self, operation: &Operation) -> Option<WriteClaim> {
+    pub(crate) fn success(&self, operation: &Operation) -> Option<WriteClaim> {
         let (_, Outcome::Answered(answer)) = operation.returned.as_ref()? else {
             return None;
         };
@@ -220,7 +220,7 @@ impl Facts<'_> {
     }
 
     /// Reports the latest OK, provided that the write in `entry` has had its own.
-    pub fn success_since(&self, entry: EntryId) -> Option<WriteClaim> {
+    pub(crate) fn success_since(&self, entry: EntryId) -> Option<WriteClaim> {
         let answered = || {
             self.recent_requests().filter(|it| {
                 it.call.is_write() && matches!(it.returned, Some((_, Outcome::Answered(_))))
@@ -238,7 +238,7 @@ impl Facts<'_> {
     }
 
     /// Suggests sending a lost put again, once that would work and until the user does something else.
-    pub fn retry_hint(&self) -> Option<WriteClaim> {
+    pub(crate) fn retry_hint(&self) -> Option<WriteClaim> {
         let leader = self.leader?;
         let reachable = reachable_members(self.world, leader);
         let mut writes = self

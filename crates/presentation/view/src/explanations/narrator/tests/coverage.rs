@@ -4,7 +4,7 @@
 use std::collections::BTreeMap;
 
 #[derive(Default)]
-pub struct Coverage(BTreeMap<String, Counts>);
+pub(crate) struct Coverage(BTreeMap<String, Counts>);
 
 #[derive(Default)]
 struct Counts {
@@ -13,13 +13,13 @@ struct Counts {
 }
 
 impl Coverage {
-    pub fn record(&mut self, kind: &str, is_conclusive: bool) {
+    pub(crate) fn record(&mut self, kind: &str, is_conclusive: bool) {
         let counts = self.0.entry(kind.to_owned()).or_default();
         counts.conclusive += usize::from(is_conclusive);
         counts.inconclusive += usize::from(!is_conclusive);
     }
 
-    pub fn merge(&mut self, other: Coverage) {
+    pub(crate) fn merge(&mut self, other: Coverage) {
         for (kind, added) in other.0 {
             let counts = self.0.entry(kind).or_default();
             counts.conclusive += added.conclusive;
@@ -29,7 +29,7 @@ impl Coverage {
 
     /// Prints the inconclusive checks, and asserts that each recorded or `required` kind has a conclusive one.
     #[track_caller]
-    pub fn assert_conclusive(mut self, required: &[&str]) {
+    pub(crate) fn assert_conclusive(mut self, required: &[&str]) {
         for kind in required {
             self.0.entry(kind.to_string()).or_default();
         }

@@ -13,13 +13,13 @@ use quorum_raft::{Index, NodeId, Role, Term};
 const PROBE: ClientId = ClientId(5);
 
 #[derive(Clone)]
-pub struct Fork {
+pub(crate) struct Fork {
     pub world: World,
     pub truth: Truth,
 }
 
 impl Fork {
-    pub fn new(world: &World, truth: &Truth) -> Fork {
+    pub(crate) fn new(world: &World, truth: &Truth) -> Fork {
         let mut fork = Fork {
             world: world.clone(),
             truth: truth.clone(),
@@ -39,7 +39,11 @@ impl Fork {
 
     /// Runs for `timeouts` election timeouts, or until `is_done`. Returns `None` if a timed fault ends first, because
     /// predictions assume that the faults stay as they are.
-    pub fn run(&mut self, timeouts: u64, mut is_done: impl FnMut(&Fork) -> bool) -> Option<bool> {
+    pub(crate) fn run(
+        &mut self,
+        timeouts: u64,
+        mut is_done: impl FnMut(&Fork) -> bool,
+    ) -> Option<bool> {
         let end = self
             .world
             .now()
@@ -57,20 +61,28 @@ impl Fork {
     }
 
     #[track_caller]
-    pub fn assert_never(mut self, timeouts: u64, happens: impl FnMut(&Fork) -> bool) -> bool {
+    pub(crate) fn assert_never(
+        mut self,
+        timeouts: u64,
+        happens: impl FnMut(&Fork) -> bool,
+    ) -> bool {
         let result = self.run(timeouts, happens);
         assert_ne!(result, Some(true), "it happens at {}", self.world.now());
         result.is_some()
     }
 
     #[track_caller]
-    pub fn assert_eventually(mut self, timeouts: u64, happens: impl FnMut(&Fork) -> bool) -> bool {
+    pub(crate) fn assert_eventually(
+        mut self,
+        timeouts: u64,
+        happens: impl FnMut(&Fork) -> bool,
+    ) -> bool {
         let result = self.run(timeouts, happens);
         assert_ne!(result, Some(false), "it doesn't happen");
         result.is_some()
     }
 
-    pub fn write(&mut self, member: NodeId) -> OperationId {
+    pub(crate) fn write(&mut self, member: NodeId) -> OperationId {
         self.world
             .act(Action::Request {
                 client: PROBE,
@@ -82,7 +94,7 @@ impl Fork {
     }
 
     /// Ends all faults.
-    pub fn repaired(mut self) -> Fork {
+    pub(crate) fn repaired(mut self) -> Fork {
         self.attempt(Action::ResetNetwork);
         for member in members_where(&self.world, |_| true) {
             let change = DataChange::Certificates(Certificates {
@@ -103,7 +115,7 @@ impl Fork {
     }
 
     /// Asserts that a write to `via` commits while the leader that `via` follows is still in office.
-    pub fn assert_write_commits(mut self, via: NodeId) -> bool {
+    pub(crate) fn assert_write_commits(mut self, via: NodeId) -> bool {
         let (term, leader) = (
             node(&self.world, via).term(),
             node(&self.world, via).leader().expect("no leader is known"),
@@ -119,7 +131,7 @@ impl Fork {
     }
 
     /// Asserts that no write to one of `members` commits for as long as `condition` holds.
-    pub fn assert_no_write_commits(
+    pub(crate) fn assert_no_write_commits(
         mut self,
         members: &Ids,
         condition: impl Fn(&World) -> bool,
@@ -142,7 +154,7 @@ impl Fork {
         true
     }
 
-    pub fn assert_read_is_not_confirmed(mut self, via: NodeId) -> bool {
+    pub(crate) fn assert_read_is_not_confirmed(mut self, via: NodeId) -> bool {
         let request = Request::get("probe", false);
         self.world
             .act(Action::Request {
@@ -159,7 +171,7 @@ impl Fork {
         self.assert_never(1, is_answered)
     }
 
-    pub fn assert_put_has_no_effect(mut self, via: NodeId) -> bool {
+    pub(crate) fn assert_put_has_no_effect(mut self, via: NodeId) -> bool {
         self.write(via);
         let is_stored = |it: &Fork| {
             it.world
@@ -172,7 +184,7 @@ impl Fork {
 
     /// Lets all acknowledgements arrive, and asserts that the leader commits `index` exactly when the entry `counted`
     /// has `needed` of them. Returns whether the leader stayed in office until then.
-    pub fn commits_with_acks(
+    pub(crate) fn commits_with_acks(
         self,
         leader: NodeId,
         index: Index,
@@ -202,7 +214,7 @@ impl Fork {
 
     /// Returns the ends of several continuations: one with all faults repaired, and one for each of `candidates`, in
     /// which that member campaigns first. Each continuation tries to commit a new write, and says whether it did.
-    pub fn continuations(self, candidates: &Ids) -> Vec<(Truth, bool)> {
+    pub(crate) fn continuations(self, candidates: &Ids) -> Vec<(Truth, bool)> {
         let elections = candidates.iter().map(|id| self.clone().try_to_elect(*id));
         let forks = elections.chain([self.clone().repaired()]).map(|mut fork| {
             fork.run(3, |it| it.world.is_write_available());
@@ -234,7 +246,7 @@ impl Fork {
         fork
     }
 
-    pub fn assert_write_is_lost(self, write: OperationId) -> bool {
+    pub(crate) fn assert_write_is_lost(self, write: OperationId) -> bool {
         let candidates = members_where(&self.world, |member| {
             let in_memory = member
                 .server()
@@ -253,7 +265,7 @@ impl Fork {
         ends.iter().all(|(_, has_progressed)| *has_progressed)
     }
 
-    pub fn assert_entry_survives(self, index: Index, term: Term) -> bool {
+    pub(crate) fn assert_entry_survives(self, index: Index, term: Term) -> bool {
         let lacking = &members_where(&self.world, |_| true) - &holders(&self.world, index, term);
         let ends = self.continuations(&lacking);
         for (truth, has_progressed) in &ends {
@@ -265,7 +277,7 @@ impl Fork {
         ends.iter().all(|(_, has_progressed)| *has_progressed)
     }
 
-    pub fn assert_member_times_out(self) -> bool {
+    pub(crate) fn assert_member_times_out(self) -> bool {
         let campaigns = |it: &Fork| nodes(&it.world).any(|node| node.role() != Role::Follower);
         self.assert_eventually(4, campaigns)
     }

@@ -8,7 +8,7 @@ use quorum_cluster::OperationId;
 use quorum_raft::{Node, Role};
 
 impl Oracle<'_> {
-    pub fn check_side(&self, side: &PartitionSide) {
+    pub(crate) fn check_side(&self, side: &PartitionSide) {
         self.begin("side ", side.state);
         let world = self.world;
         let members = &running(world) & &side.members.iter().copied().collect();
@@ -33,7 +33,7 @@ impl Oracle<'_> {
         }
     }
 
-    pub fn check_meter(&self, meter: &QuorumMeter) {
+    pub(crate) fn check_meter(&self, meter: &QuorumMeter) {
         self.begin("meter ", meter.state);
         let (node, tally) = (
             node(self.world, meter.leader_or_candidate),
@@ -106,7 +106,7 @@ impl Oracle<'_> {
         );
     }
 
-    pub fn check_write(&self, write: &WriteView) {
+    pub(crate) fn check_write(&self, write: &WriteView) {
         self.begin("write ", write.state);
         let (world, id) = (self.world, write.operation);
         let (operation, is_appended) =

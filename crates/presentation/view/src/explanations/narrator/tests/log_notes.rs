@@ -7,7 +7,7 @@ use quorum_cluster::{Member, Packet, TraceEventKind};
 use quorum_raft::{Event, Index, Message, Node, NodeId, Role, VoteRefusal, VoteVerdict};
 
 impl Oracle<'_> {
-    pub fn check_log_notes(&self) {
+    pub(crate) fn check_log_notes(&self) {
         // Most steps only pass a heartbeat.
         let mut step = self
             .session

@@ -5,12 +5,14 @@ use super::coverage::Coverage;
 use super::oracle::Oracle;
 use super::truth::{Truth, members_where};
 use crate::diagrams::replication::Cache;
+use crate::explanations::narrator::EntryNaming;
 use crate::explanations::narrator::choose::choose_claim;
 use crate::explanations::narrator::claim::Claim;
 use crate::explanations::narrator::{answer, narrate};
 use crate::forms::commands::move_member_action;
+use crate::guided::playground::faults::is_partitioned;
 use crate::guided::playground::{
-    ClientSettings, KEY, RequestView, WriteTracker, is_partitioned, new_cluster, new_paper_cluster,
+    ClientSettings, KEY, RequestView, WriteTracker, new_cluster, new_paper_cluster,
     partition_action,
 };
 use crate::model::member_names::Names;
@@ -39,13 +41,13 @@ fn setting(name: &str, default: u64) -> u64 {
 }
 
 /// Returns `count` seeds from `QUORUM_NARRATOR_SEED` on, or `QUORUM_NARRATOR_RUNS` divided by `divisor` if that is more.
-pub fn seeds(count: u64, divisor: u64) -> std::ops::Range<u64> {
+pub(crate) fn seeds(count: u64, divisor: u64) -> std::ops::Range<u64> {
     let first = setting("QUORUM_NARRATOR_SEED", 0);
     first..first + count.max(setting("QUORUM_NARRATOR_RUNS", 0) / divisor)
 }
 
 /// A session that is checked after every step.
-pub struct CheckedRun {
+pub(crate) struct CheckedRun {
     pub session: Session,
     /// Each claim, with the position at which it appeared.
     pub claims: Vec<(Position, Claim)>,
@@ -56,7 +58,7 @@ pub struct CheckedRun {
 }
 
 impl CheckedRun {
-    pub fn new(session: Session) -> CheckedRun {
+    pub(crate) fn new(session: Session) -> CheckedRun {
         let mut run = CheckedRun {
             session,
             claims: Vec::new(),
@@ -70,7 +72,7 @@ impl CheckedRun {
     }
 
     /// Plays a script, and checks each of its steps.
-    pub fn from_script(text: &str) -> CheckedRun {
+    pub(crate) fn from_script(text: &str) -> CheckedRun {
         let script = Script::parse(text).unwrap();
         let mut session = script.session(None).unwrap();
         assert_eq!(Runner::new(script).run(&mut session), Verdict::Passed);
@@ -78,7 +80,7 @@ impl CheckedRun {
     }
 
     /// Checks each step of a finished run.
-    pub fn replay(mut session: Session) -> CheckedRun {
+    pub(crate) fn replay(mut session: Session) -> CheckedRun {
         session.seek_step(0);
         let mut run = CheckedRun::new(session);
         for step in 1..=run.session.end().step {
@@ -176,7 +178,7 @@ impl Drop for CheckedRun {
 fn check_wording(session: &Session) {
     for language in Language::ALL.into_iter().rev() {
         set_language(language);
-        let (narration, answer) = (narrate(session), answer(session));
+        let (narration, answer) = (narrate(session), answer(session, EntryNaming::Value));
         let text = Names::default().plain_text(&narration.text);
         // "in term 2. 3 members" would read as a decimal number.
         let is_ambiguous = |bytes: &[u8]| matches!(bytes, [b'0'..=b'9', b'.', b' ', b'0'..=b'9']);
@@ -201,7 +203,7 @@ fn check_wording(session: &Session) {
     }
 }
 
-pub fn playground_action(world: &World, random: &mut Xorshift) -> Option<Action> {
+pub(crate) fn playground_action(world: &World, random: &mut Xorshift) -> Option<Action> {
     let all = Vec::from_iter(world.visible_members().map(|it| it.id()));
     let (member, client) = (random.pick(&all)?, ClientId(random.below(2) as u8));
     let key = random.pick(&[KEY, KEY, KEY, "age"])?;
@@ -226,7 +228,7 @@ pub fn playground_action(world: &World, random: &mut Xorshift) -> Option<Action>
     })
 }
 
-pub fn write_or_fault(world: &World, random: &mut Xorshift) -> Option<Action> {
+pub(crate) fn write_or_fault(world: &World, random: &mut Xorshift) -> Option<Action> {
     let all = Vec::from_iter(world.visible_members().map(|it| it.id()));
     let down = Vec::from_iter(members_where(world, |it| it.server().is_none()));
     let member = random.pick(&all)?;
@@ -256,7 +258,7 @@ pub fn write_or_fault(world: &World, random: &mut Xorshift) -> Option<Action> {
     })
 }
 
-pub fn workbench_action(world: &World, random: &mut Xorshift) -> Option<Action> {
+pub(crate) fn workbench_action(world: &World, random: &mut Xorshift) -> Option<Action> {
     let all = Vec::from_iter(world.visible_members().map(|it| it.id()));
     let (member, other) = (random.pick(&all)?, random.pick(&all)?);
     let leader = world.leader().map_or(member, |it| it.id());

@@ -15,7 +15,7 @@ type Expected = (CheckOutcome, Option<Vec<u64>>);
 
 impl Oracle<'_> {
     /// Checks the card of the message that the last step delivered, and its forecast one step earlier.
-    pub fn check_receiver_checks(&self) {
+    pub(crate) fn check_receiver_checks(&self) {
         let (mut events, mut delivery) = (Vec::new(), None);
         for event in self
             .session

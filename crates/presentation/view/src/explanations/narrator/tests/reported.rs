@@ -2,6 +2,7 @@
 
 use super::random::CheckedRun;
 use crate::explanations::inspector::why::{Topic, explain};
+use crate::explanations::narrator::EntryNaming;
 use crate::explanations::narrator::{Answer, answer, narrate};
 use crate::guided::playground::{KEY, WriteTracker};
 use crate::model::member_names::Names;
@@ -43,7 +44,7 @@ impl CheckedRun {
         for (position, _) in self.claims.iter().rev() {
             self.session.seek_position(*position);
             if (self.sentence() + "\n").contains(text) {
-                return answer(&self.session).unwrap();
+                return answer(&self.session, EntryNaming::Value).unwrap();
             }
             said.push(self.sentence());
         }
@@ -327,7 +328,7 @@ fn commit_is_counted_among_the_voters_of_its_time() {
     let answer = crate::explanations::narrator::answer_for_commit(
         &run.session,
         Topic::Operation(put.id),
-        crate::explanations::narrator::EntryNaming::Value,
+        EntryNaming::Value,
     );
     assert_eq!(plain(&answer.unwrap().question), "Why are 3 of 4 enough?");
 }
@@ -369,7 +370,7 @@ fn wrong_flag_is_not_explained_as_a_lost_disk() {
         assert!(!session.is_live(), "no member fails to start");
         session.seek_step(session.steps() + 1);
     }
-    let text = plain(&answer(&session).unwrap().text);
+    let text = plain(&answer(&session, EntryNaming::Value).unwrap().text);
     assert!(text.starts_with("Error message: "), "{text}");
 }
 
@@ -560,7 +561,7 @@ fn dropped_message_is_named_by_its_content_and_a_timeout_stays_to_be_asked_about
         let (flight, _) = run.session.world().messages_in_flight().last().unwrap();
         run.session.act(Action::DropMessage { flight }).unwrap();
         assert_eq!(run.sentence(), expected);
-        assert!(answer(&run.session).is_some());
+        assert!(answer(&run.session, EntryNaming::Value).is_some());
         while run.session.world().pending_operations().next().is_some() {
             run.session.step();
         }

@@ -6,11 +6,11 @@ use quorum_raft::{Entry, Index, Node, NodeId, Role, Term};
 use quorum_sim::SimTime;
 use std::collections::{BTreeMap, BTreeSet};
 
-pub type Ids = BTreeSet<NodeId>;
+pub(crate) type Ids = BTreeSet<NodeId>;
 
 /// Everything that has ever been in a log or a member's state.
 #[derive(Clone, Default)]
-pub struct Truth {
+pub(crate) struct Truth {
     pub appended: BTreeSet<OperationId>,
     pub committed_writes: BTreeSet<OperationId>,
     pub committed: BTreeSet<(Index, Term)>,
@@ -24,7 +24,7 @@ pub struct Truth {
 }
 
 impl Truth {
-    pub fn observe(&mut self, world: &World) {
+    pub(crate) fn observe(&mut self, world: &World) {
         // A member that shuts down can commit and exit in one step.
         for member in world.members().filter(|it| it.server().is_none()) {
             let from = self
@@ -85,28 +85,28 @@ impl Truth {
     }
 }
 
-pub fn nodes(world: &World) -> impl Iterator<Item = &Node> {
+pub(crate) fn nodes(world: &World) -> impl Iterator<Item = &Node> {
     world.members().filter_map(|it| Some(it.server()?.node()))
 }
 
 #[track_caller]
-pub fn node(world: &World, id: NodeId) -> &Node {
+pub(crate) fn node(world: &World, id: NodeId) -> &Node {
     nodes(world)
         .find(|it| it.id() == id)
         .expect("the member is down")
 }
 
 #[track_caller]
-pub fn leader_node(world: &World, id: NodeId) -> &Node {
+pub(crate) fn leader_node(world: &World, id: NodeId) -> &Node {
     assert_eq!(node(world, id).role(), Role::Leader);
     node(world, id)
 }
 
-pub fn is_leader_of(world: &World, id: NodeId, term: Term) -> bool {
+pub(crate) fn is_leader_of(world: &World, id: NodeId, term: Term) -> bool {
     nodes(world).any(|it| (it.id(), it.term(), it.role()) == (id, term, Role::Leader))
 }
 
-pub fn members_where(world: &World, test: impl Fn(&Member) -> bool) -> Ids {
+pub(crate) fn members_where(world: &World, test: impl Fn(&Member) -> bool) -> Ids {
     world
         .members()
         .filter(|it| test(it))
@@ -115,12 +115,12 @@ pub fn members_where(world: &World, test: impl Fn(&Member) -> bool) -> Ids {
 }
 
 /// Returns the members that are neither down nor paused.
-pub fn running(world: &World) -> Ids {
+pub(crate) fn running(world: &World) -> Ids {
     members_where(world, |it| it.server().is_some() && !it.settings().paused)
 }
 
 /// Returns the running members that have a working link with `id` in both directions.
-pub fn linked(world: &World, id: NodeId) -> Ids {
+pub(crate) fn linked(world: &World, id: NodeId) -> Ids {
     let mut ids = running(world);
     for (ends, link) in world.links() {
         let link = link.settings();
@@ -137,20 +137,20 @@ pub fn linked(world: &World, id: NodeId) -> Ids {
     ids
 }
 
-pub fn entry_at(member: &Member, index: Index) -> Option<&Entry> {
+pub(crate) fn entry_at(member: &Member, index: Index) -> Option<&Entry> {
     member.server().map_or_else(
         || member.persistent_state().entry(index),
         |it| it.node().entry(index),
     )
 }
 
-pub fn holders(world: &World, index: Index, term: Term) -> Ids {
+pub(crate) fn holders(world: &World, index: Index, term: Term) -> Ids {
     members_where(world, |it| {
         entry_at(it, index).is_some_and(|entry| entry.term == term)
     })
 }
 
-pub fn acks(leader: &Node, index: Index) -> Ids {
+pub(crate) fn acks(leader: &Node, index: Index) -> Ids {
     let voters = leader.conf().voters.iter().copied();
     voters
         .filter(|id| leader.progress(*id).unwrap().match_index >= index)
@@ -158,7 +158,7 @@ pub fn acks(leader: &Node, index: Index) -> Ids {
 }
 
 /// Returns the store with the highest revision, including those on the disks of crashed members.
-pub fn newest_store(world: &World) -> Store {
+pub(crate) fn newest_store(world: &World) -> Store {
     let stores = world.members().map(|member| match member.server() {
         Some(server) => server.store().clone(),
         None => member.clone_data_directory().store(world.options()),

@@ -73,7 +73,11 @@ pub(super) struct Progress<'a> {
 
 impl<'a> Progress<'a> {
     /// Starts after the first `setup_requests` requests of the run.
-    pub fn new(session: &'a Session, requests: &'a [RequestView], setup_requests: usize) -> Self {
+    pub(crate) fn new(
+        session: &'a Session,
+        requests: &'a [RequestView],
+        setup_requests: usize,
+    ) -> Self {
         let count = requests.partition_point(|it| it.header().operation.0 > setup_requests as u64);
         Progress {
             session,
@@ -87,7 +91,7 @@ impl<'a> Progress<'a> {
     }
 
     /// Collects the observations, and returns the index of the first step that is not complete.
-    pub fn advance(&mut self, steps: &[Step], is_paused: bool) -> usize {
+    pub(crate) fn advance(&mut self, steps: &[Step], is_paused: bool) -> usize {
         let mut current = 0;
         for (index, step) in steps.iter().enumerate() {
             match step.goal {
@@ -103,12 +107,12 @@ impl<'a> Progress<'a> {
         current
     }
 
-    pub fn faults(&self) -> &FaultPeriod {
+    pub(crate) fn faults(&self) -> &FaultPeriod {
         &self.periods[self.periods.len() - 1]
     }
 
     /// Returns the requests since the last observation, oldest first.
-    pub fn new_requests(&self) -> impl Iterator<Item = &'a RequestView> + use<'a> {
+    pub(crate) fn new_requests(&self) -> impl Iterator<Item = &'a RequestView> + use<'a> {
         let since = self.since;
         self.requests
             .iter()
@@ -116,14 +120,14 @@ impl<'a> Progress<'a> {
             .filter(move |it| it.header().sent_at >= since)
     }
 
-    pub fn new_puts(&self) -> impl Iterator<Item = &'a WriteView> + use<'a> {
+    pub(crate) fn new_puts(&self) -> impl Iterator<Item = &'a WriteView> + use<'a> {
         self.new_requests()
             .filter_map(RequestView::as_write)
             .filter(|it| !it.is_delete)
     }
 
     /// Returns whether a client's last write was lost, so that its field still has that value.
-    pub fn has_lost_write(&self, client: ClientId) -> bool {
+    pub(crate) fn has_lost_write(&self, client: ClientId) -> bool {
         let mut writes = self.requests.iter().filter_map(RequestView::as_write);
         writes
             .find(|it| it.client == client)
@@ -131,12 +135,12 @@ impl<'a> Progress<'a> {
     }
 
     /// Returns the oldest new put that can still succeed.
-    pub fn pending_put(&self) -> Option<&'a WriteView> {
+    pub(crate) fn pending_put(&self) -> Option<&'a WriteView> {
         self.new_puts().find(|it| is_in_flight(it))
     }
 
     /// Returns whether a request is of the given kind, and its member has been in the situation while it was pending.
-    pub fn matches(
+    pub(crate) fn matches(
         &self,
         request: &RequestView,
         command: ClientCommand,

@@ -27,7 +27,7 @@ pub(super) struct FaultPeriod {
 
 impl FaultPeriod {
     /// Returns the periods up to the playhead, oldest first. There is at least one.
-    pub fn all(session: &Session) -> Vec<FaultPeriod> {
+    pub(crate) fn all(session: &Session) -> Vec<FaultPeriod> {
         let (mut periods, mut next) = (vec![FaultPeriod::default()], FaultPeriod::default());
         for recorded in Vec::from_iter(session.past_actions()).into_iter().rev() {
             match recorded.action {
@@ -44,7 +44,7 @@ impl FaultPeriod {
     }
 
     /// Returns whether the sides have these sizes, in any order.
-    pub fn has_sides(&self, sizes: &[usize]) -> bool {
+    pub(crate) fn has_sides(&self, sizes: &[usize]) -> bool {
         self.sides.len() == sizes.len()
             && sizes.iter().all(|size| {
                 self.sides.iter().filter(|it| it.len() == *size).count()
@@ -52,7 +52,7 @@ impl FaultPeriod {
             })
     }
 
-    pub fn matches_situation(&self, situation: Situation, member: NodeId) -> bool {
+    pub(crate) fn matches_situation(&self, situation: Situation, member: NodeId) -> bool {
         match situation {
             Situation::Split(sizes) => self.down.is_empty() && self.has_sides(sizes),
             Situation::WithDown(count) => {

@@ -113,5 +113,5 @@ impl Fixture {
 }
 
 fn speed(fixture: &Fixture) -> SpeedLevel {
-    SpeedInputs::from_session(&fixture.session).speed()
+    SpeedInputs::new(&fixture.session, None).speed()
 }

@@ -2,6 +2,7 @@
 //! after every step. `QUORUM_PLAYGROUND_RUNS` sets the number of runs.
 
 use super::*;
+use crate::guided::playground::faults::is_partitioned;
 use crate::model::members::{last_index, log_entry, running_nodes};
 use crate::model::replication::{MeterState, MeterSubject, QuorumMeter};
 use crate::test_support::Xorshift;

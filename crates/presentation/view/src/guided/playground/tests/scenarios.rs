@@ -2,7 +2,6 @@
 
 use super::*;
 use crate::diagrams::replication;
-use crate::facts::auto_speed::next_speed_change_time;
 use crate::model::replication::{MeterState, MeterSubject};
 use quorum_cluster::{Links, Workload};
 use quorum_raft::Index;
@@ -339,10 +338,10 @@ fn playback_is_slow_for_messages_and_real_time_for_timeouts() {
     fixture.write(A).unwrap();
     let mut holds = 0;
     while fixture.card(A).is_waiting() {
-        let state = SpeedInputs::from_session(&fixture.session);
+        let state = SpeedInputs::new(&fixture.session, None);
         let now = fixture.session.now();
         assert_eq!(state.speed(), SpeedLevel::SlowMotion);
-        let predicted = next_speed_change_time(&fixture.session, 100_000).unwrap();
+        let predicted = state.next_change_time(&fixture.session, 100_000).unwrap();
         fixture.session.step();
         if state.elects_or_commits_by(fixture.session.world()) {
             holds += 1;
@@ -378,7 +377,7 @@ fn continuous_load_keeps_one_speed_and_never_pauses() {
     let load = Some(Workload::default());
     fixture.act(Action::SetLoad { client: A, load });
     for _ in 0..500 {
-        let state = SpeedInputs::from_session(&fixture.session);
+        let state = SpeedInputs::new(&fixture.session, None);
         fixture.session.step();
         assert_eq!(state.speed(), SpeedLevel::SlowMotion);
         assert!(!state.elects_or_commits_by(fixture.session.world()));
@@ -390,7 +389,7 @@ fn rewind_track_shows_terms_and_the_outage_between_them() {
     let mut fixture = Fixture::new(5);
     fixture.crash(3);
     fixture.session.advance(3_000_000);
-    let bands = track_segments::track_segments(&fixture.session, &|at| at.0 as f64 / 1e5);
+    let bands = EventTrack::new(&fixture.session, None).segments;
     let terms = bands.iter().map(|band| band.term.map(|term| term.0));
     assert_eq!(terms.collect::<Vec<_>>(), [Some(1), Some(2), None]);
     assert!(

@@ -58,7 +58,7 @@ const JUST_SENT: Progress = Progress {
 };
 
 impl FactCollector {
-    pub fn observe_given_logs(&mut self, world: &World, note: Option<String>) {
+    pub(crate) fn observe_given_logs(&mut self, world: &World, note: Option<String>) {
         let term = running_nodes(world).map(Node::term).max();
         // The block may run on after the statement that brought the note.
         let note = match self.facts.pop() {
@@ -69,13 +69,13 @@ impl FactCollector {
     }
 
     /// Notes an `elect` statement that had nothing to do.
-    pub fn observe_needless_election(&mut self, world: &World) {
+    pub(crate) fn observe_needless_election(&mut self, world: &World) {
         let leader = leader_node(world);
         self.facts
             .extend(leader.map(|it| Fact::AlreadyLeads(it.id(), it.term())));
     }
 
-    pub fn observe(&mut self, event: &TraceEvent, runner: &BlockRunner) {
+    pub(crate) fn observe(&mut self, event: &TraceEvent, runner: &BlockRunner) {
         let world = runner.session().world();
         match &event.fact {
             TraceEventKind::Crashed { member, .. } => {
@@ -238,7 +238,7 @@ impl FactCollector {
     }
 
     /// Returns the facts about the step that ends at the playhead, and begins the next step.
-    pub fn finish_step(&mut self, session: &Session) -> Vec<Fact> {
+    pub(crate) fn finish_step(&mut self, session: &Session) -> Vec<Fact> {
         let world = session.world();
         self.report_commands(world);
         self.report_requests(session);

@@ -46,7 +46,7 @@ pub(super) struct WarningCollector {
 
 impl WarningCollector {
     /// Checks an event of the statement that has begun last. `caption` is that of its step.
-    pub fn observe(&mut self, event: &TraceEvent, runner: &BlockRunner, caption: &str) {
+    pub(crate) fn observe(&mut self, event: &TraceEvent, runner: &BlockRunner, caption: &str) {
         let (session, line) = (runner.session(), runner.line());
         let kind = runner.latest_statement().map(|it| &it.kind);
         match &event.fact {
@@ -150,7 +150,7 @@ impl WarningCollector {
     }
 
     /// Checks the state in which the block ends.
-    pub fn observe_end(&mut self, session: &Session) {
+    pub(crate) fn observe_end(&mut self, session: &Session) {
         let world = session.world();
         let is_pre_vote = |packet: &Packet| matches!(packet, Packet::Raft(sent) if matches!(sent.message, Message::PreVoteRequest { .. } | Message::PreVoteResponse { .. }));
         if world
@@ -170,7 +170,7 @@ impl WarningCollector {
     }
 
     /// Checks whether a leader that chance has elected is in the way of the statement that has failed.
-    pub fn observe_failure(&mut self, runner: &BlockRunner) {
+    pub(crate) fn observe_failure(&mut self, runner: &BlockRunner) {
         let leader = runner.session().world().leader().map(|it| it.id());
         if runner
             .latest_statement()
@@ -196,13 +196,13 @@ impl WarningCollector {
     }
 
     /// Returns the warnings, in the order of their lines.
-    pub fn take(&mut self) -> Vec<Warning> {
+    pub(crate) fn take(&mut self) -> Vec<Warning> {
         std::mem::take(&mut self.warnings)
     }
 }
 
 impl Warning {
-    pub fn describe(&self, script: &str) -> ScriptProblem {
+    pub(crate) fn describe(&self, script: &str) -> ScriptProblem {
         let (cause, fix) = match &self.kind {
             WarningKind::RandomElection {
                 winner,

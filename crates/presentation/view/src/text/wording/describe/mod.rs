@@ -36,7 +36,7 @@ impl Names {
     /// Describes a trace event. `term_of` returns a member's term, which determines the colour of its name.
     ///
     /// Returns `None` for events that only add detail to another event of the same simulation step.
-    pub fn describe(
+    pub(crate) fn describe(
         &self,
         event: &TraceEvent,
         term_of: &dyn Fn(NodeId) -> Term,

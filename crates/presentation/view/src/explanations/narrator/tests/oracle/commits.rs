@@ -136,7 +136,7 @@ impl Oracle<'_> {
         }
     }
 
-    pub fn check_discarded(&self, write: OperationId) {
+    pub(crate) fn check_discarded(&self, write: OperationId) {
         assert!(
             self.truth.appended.contains(&write) && !self.truth.committed_writes.contains(&write)
         );
@@ -169,7 +169,7 @@ impl Oracle<'_> {
     }
 
     /// Checks that entry `index` commits exactly when the count for entry `counted` is complete.
-    pub fn check_needs(&self, leader: NodeId, index: Index, counted: Index, tally: &Tally) {
+    pub(crate) fn check_needs(&self, leader: NodeId, index: Index, counted: Index, tally: &Tally) {
         let node = leader_node(self.world, leader);
         assert_tally(tally, &node.conf().voters, &acks(node, counted));
         self.predict(

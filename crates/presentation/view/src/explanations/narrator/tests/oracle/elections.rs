@@ -124,7 +124,7 @@ impl Oracle<'_> {
     }
 
     /// Returns the number of votes or pre-votes that a member counted in its latest campaign.
-    pub fn votes_won(&self, candidate: NodeId, is_pre_vote: bool) -> usize {
+    pub(crate) fn votes_won(&self, candidate: NodeId, is_pre_vote: bool) -> usize {
         let campaign_role = if is_pre_vote {
             Role::PreCandidate
         } else {
@@ -171,7 +171,7 @@ impl Oracle<'_> {
         assert!(votes.counted_voters.len() < votes.quorum);
     }
 
-    pub fn check_votes(&self, candidate: NodeId, term: Term, votes: &Tally) {
+    pub(crate) fn check_votes(&self, candidate: NodeId, term: Term, votes: &Tally) {
         let node = node(self.world, candidate);
         assert_eq!(node.term(), term);
         if node.role() != Role::PreCandidate {

@@ -26,7 +26,7 @@ use std::fmt::Debug;
 /// The age up to which an event may be reported as current.
 const RECENT_US: u64 = 12_000;
 
-pub struct Oracle<'a> {
+pub(crate) struct Oracle<'a> {
     pub session: &'a Session,
     pub world: &'a World,
     pub truth: &'a Truth,
@@ -39,7 +39,7 @@ pub struct Oracle<'a> {
 }
 
 #[track_caller]
-pub fn assert_tally(tally: &Tally, voters: &[NodeId], members: &Ids) {
+pub(crate) fn assert_tally(tally: &Tally, voters: &[NodeId], members: &Ids) {
     let expected: Vec<NodeId> = members
         .iter()
         .copied()
@@ -62,7 +62,7 @@ fn variant_name(prefix: &str, variant: impl Debug) -> String {
 }
 
 impl Oracle<'_> {
-    pub fn check_claim(&self, claim: &Claim) {
+    pub(crate) fn check_claim(&self, claim: &Claim) {
         match claim {
             Claim::Commit(claim) => self.check_commit_claim(claim),
             Claim::Election(claim) => self.check_election_claim(claim),
@@ -74,25 +74,25 @@ impl Oracle<'_> {
         }
     }
 
-    pub fn fork(&self) -> Fork {
+    pub(crate) fn fork(&self) -> Fork {
         Fork::new(self.world, self.truth)
     }
 
     /// Starts the checks of a kind of claim or label, under which its predictions are counted.
-    pub fn begin(&self, prefix: &str, variant: impl Debug) {
+    pub(crate) fn begin(&self, prefix: &str, variant: impl Debug) {
         self.kind.replace(variant_name(prefix, variant));
         self.coverage.borrow_mut().record(&self.kind.borrow(), true);
     }
 
     /// Notes that an enum's variant has occurred.
-    pub fn note(&self, prefix: &str, variant: impl Debug) {
+    pub(crate) fn note(&self, prefix: &str, variant: impl Debug) {
         self.coverage
             .borrow_mut()
             .record(&variant_name(prefix, variant), true);
     }
 
     /// Tries a prediction about `subject`. The experiment returns whether it was conclusive.
-    pub fn predict(
+    pub(crate) fn predict(
         &self,
         prediction: &str,
         subject: impl Debug,
@@ -110,7 +110,7 @@ impl Oracle<'_> {
         });
     }
 
-    pub fn record(&self, prediction: &str, is_conclusive: bool) {
+    pub(crate) fn record(&self, prediction: &str, is_conclusive: bool) {
         self.coverage.borrow_mut().record(
             &format!("{}: {prediction}", self.kind.borrow()),
             is_conclusive,
@@ -118,7 +118,7 @@ impl Oracle<'_> {
     }
 
     /// Runs a check about `subject` only once between two actions.
-    pub fn check_once(&self, subject: impl Debug, check: impl FnOnce()) {
+    pub(crate) fn check_once(&self, subject: impl Debug, check: impl FnOnce()) {
         if self
             .tried
             .borrow_mut()
@@ -152,7 +152,7 @@ impl Oracle<'_> {
         );
     }
 
-    pub fn operation_by_id(&self, id: OperationId) -> &Operation {
+    pub(crate) fn operation_by_id(&self, id: OperationId) -> &Operation {
         self.session
             .operations()
             .iter()

@@ -52,7 +52,7 @@ impl Oracle<'_> {
     }
 
     /// Checks that the counted followers have answered one round of heartbeats, and that a quorum of them confirms a read.
-    pub fn check_confirmations(&self, leader: NodeId, read: OperationId, tally: &Tally) {
+    pub(crate) fn check_confirmations(&self, leader: NodeId, read: OperationId, tally: &Tally) {
         let (node, read) = (leader_node(self.world, leader), self.operation_by_id(read));
         assert!(matches!(read.request(), Some(Request::Range(it)) if !it.serializable));
         assert_eq!(tally.quorum, node.conf().voters.len() / 2 + 1);
@@ -92,7 +92,7 @@ impl Oracle<'_> {
         });
     }
 
-    pub fn check_read_without_quorum(&self, read: &Operation, has_timed_out: bool) {
+    pub(crate) fn check_read_without_quorum(&self, read: &Operation, has_timed_out: bool) {
         assert!(matches!(read.request(), Some(Request::Range(it)) if !it.serializable));
         assert!(matches!(
             (&read.returned, has_timed_out),
@@ -104,7 +104,7 @@ impl Oracle<'_> {
     }
 
     /// Checks that the read gets no result for as long as `leader` leads `term` without committing in it.
-    pub fn check_read_awaits_commit(
+    pub(crate) fn check_read_awaits_commit(
         &self,
         read: &Operation,
         leader: NodeId,
@@ -135,7 +135,7 @@ impl Oracle<'_> {
     }
 
     /// Checks that a result is marked as stale exactly if the key didn't have that value at any time during the read.
-    pub fn check_read_result(&self, read: &Operation, result: &ReadResult) {
+    pub(crate) fn check_read_result(&self, read: &Operation, result: &ReadResult) {
         let Some((returned, Outcome::Answered(answer))) = &read.returned else {
             panic!("the read has no result");
         };

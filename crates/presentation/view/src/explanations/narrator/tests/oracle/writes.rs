@@ -90,7 +90,7 @@ impl Oracle<'_> {
         );
     }
 
-    pub fn check_lost(&self, write: &Operation, cause: DropCause) {
+    pub(crate) fn check_lost(&self, write: &Operation, cause: DropCause) {
         assert!(
             !self.truth.appended.contains(&write.id),
             "the write has been in a log"
