@@ -356,6 +356,12 @@ fn no_exported_type_name_has_more_than_two_meanings() {
     let mut definitions: BTreeMap<String, Vec<String>> = BTreeMap::new();
     for (path, text) in ["src", "crates"].into_iter().flat_map(sources::rust_files) {
         for line in text.lines() {
+            // The app exports nothing, so its crate-wide types count.
+            let line = if path.starts_with("src/ui") {
+                line.replace("pub(crate)", "pub")
+            } else {
+                line.to_owned()
+            };
             let words: Vec<&str> = line.split([' ', '<', '(', ';', ':']).collect();
             // An enum inside `enum_table!` is indented, and the macro adds the `pub`.
             let (["pub", "struct" | "enum" | "trait" | "type", name, ..]

@@ -30,8 +30,12 @@ export function growingEnums({ index }) {
  * @returns {Map<string, string[]>}
  */
 export function exportedTypes(facade) {
-  const exports = Map.groupBy(facade.matchAll(/pub use quorum_(\w+)::([^;*]+);/g), ([, crate]) => crate);
-  return new Map([...exports].map(([crate, matches]) => [crate, matches.flatMap(([, , names]) => names.match(/\b[A-Z]\w*/g) ?? [])]));
+  /** @type {Map<string, string[]>} */
+  const types = new Map();
+  for (const [, crate, names] of facade.matchAll(/pub use quorum_(\w+)::([^;*]+);/g)) {
+    types.set(crate, [...types.get(crate) ?? [], ...names.match(/\b[A-Z]\w*/g) ?? []]);
+  }
+  return types;
 }
 
 /**

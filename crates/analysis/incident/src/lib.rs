@@ -181,7 +181,7 @@ impl Reader {
             to => (evidence.from, to),
         };
         let files = self.files.iter().map(|file| file.name.clone()).zip(used);
-        let reigns = evidence.leaderships.iter().map(|leadership| Leadership {
+        let leaderships = evidence.leaderships.iter().map(|leadership| Leadership {
             leader: leadership.leader,
             term: leadership.term,
             from: leadership.from,
@@ -190,7 +190,7 @@ impl Reader {
         Incident {
             state_timelines: state_timeline::build_state_timelines(&evidence, &findings),
             votes: state_timeline::collect_votes(&evidence),
-            leaderships: reigns.collect(),
+            leaderships: leaderships.collect(),
             span,
             election_timeout: (
                 evidence.election_timeout_us,

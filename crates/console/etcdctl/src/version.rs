@@ -68,7 +68,7 @@ pub(crate) struct Release {
     /// Whether `member promote` panics in every output format but `simple`.
     pub member_promote_panics: bool,
     /// The error message of `snapshot save` without exactly one argument.
-    pub snapshot_save_usage: &'static str,
+    pub snapshot_save_args_error: &'static str,
     /// The JSON output of an `endpoint` command that has no results.
     pub empty_endpoints_json: &'static str,
     /// The name of the client URLs in `member list --hex -w json`.
@@ -122,7 +122,7 @@ const V3_5: Release = Release {
     defrag_prints_duration: false,
     member_add_names_learner: false,
     member_promote_panics: true,
-    snapshot_save_usage: "snapshot save expects one argument",
+    snapshot_save_args_error: "snapshot save expects one argument",
     empty_endpoints_json: "[]",
     hex_client_urls_key: "clientURLS",
     fields_have_hex_ids: false,
@@ -266,7 +266,7 @@ const V3_6: Release = Release {
     defrag_prints_duration: true,
     member_add_names_learner: true,
     member_promote_panics: false,
-    snapshot_save_usage: "snapshot save expects one argument <filename>",
+    snapshot_save_args_error: "snapshot save expects one argument <filename>",
     empty_endpoints_json: "null",
     hex_client_urls_key: "clientURLs",
     fields_have_hex_ids: true,

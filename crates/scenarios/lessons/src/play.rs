@@ -62,13 +62,15 @@ impl PlayedStep {
         step: &'a Step,
     ) -> impl Iterator<Item = HighlightedText<'a>> {
         let question = step.question.iter().map(|_| &self.question_highlights);
-        let halos = [&self.text_highlights].into_iter().chain(question);
-        let halos = halos.chain(&self.feedback).chain(&self.hint_highlights);
+        let highlights = [&self.text_highlights].into_iter().chain(question);
+        let highlights = highlights
+            .chain(&self.feedback)
+            .chain(&self.hint_highlights);
         let pair = |(text, highlights): (&'a Text, &'a Vec<Highlight>)| HighlightedText {
             text,
             highlights,
         };
-        step.texts().zip(halos).map(pair)
+        step.texts().zip(highlights).map(pair)
     }
 }
 

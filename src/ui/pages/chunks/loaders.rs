@@ -65,7 +65,9 @@ macro_rules! define_loaders {
             /// wasm-split downloads their code with this chunk, and doesn't divide it by what this chunk uses.
             pub(super) fn install() {
                 $($needed::install();)*
-                LOADED.set(Some(CODE));
+                // If LLVM sees that this is the only value ever stored, it calls the entry points directly, and
+                // their code ends up in the first module.
+                LOADED.set(Some(std::hint::black_box(CODE)));
             }
 
             #[cfg(feature = "split")]

@@ -98,7 +98,7 @@ fn view_history(history: &LogHistory, notation: &Notation) -> Html {
     html! {
         <div class="given-history">
             if is_empty { <p>{tr!("given.new-cluster")}</p> } else { <p>{tr!("given.history")}</p><dl>{for lines}</dl> }
-            if let Some(note) = notation.run_indexes_note() { <p>{note}</p> }
+            if let Some(note) = notation.renumbering_note() { <p>{note}</p> }
             <div class="given-actions">
                 {button("btn primary", tr!("given.run"), Message::Run(RunKind::FromHere))}
                 if !is_empty { {button("btn", tr!("given.watch"), Message::Run(RunKind::History))} }

@@ -141,7 +141,7 @@ fn initial_values_apply_per_key() {
         history
             .with_initial_values(&InitialValues {
                 default_value: None,
-                per_key: per_key
+                per_key
             })
             .is_err()
     );

@@ -71,16 +71,16 @@ impl LogHistory {
 
 /// The log that a member must have between two terms.
 #[derive(Clone, Copy, Default)]
-struct Requirement<'a> {
+struct RequiredLog<'a> {
     /// The log without hidden entries. `None` if any log will do, because the member receives one later.
     log: Option<&'a [u8]>,
     /// The lowest term that its hidden entry can have, if it needs one.
     hidden_term: Option<u8>,
 }
 
-impl<'a> Requirement<'a> {
-    fn exactly(log: &'a [u8]) -> Requirement<'a> {
-        Requirement {
+impl<'a> RequiredLog<'a> {
+    fn exactly(log: &'a [u8]) -> RequiredLog<'a> {
+        RequiredLog {
             log: Some(log),
             hidden_term: None,
         }
@@ -110,7 +110,7 @@ struct UndoneTerm<'a> {
     term: u8,
     leader: usize,
     appended: usize,
-    after: Vec<Requirement<'a>>,
+    after: Vec<RequiredLog<'a>>,
 }
 
 struct Search<'a> {
@@ -149,7 +149,7 @@ impl<'a> Search<'a> {
         self.allows_hidden_entries = allows_hidden_entries;
         self.unreachable.clear();
         let rows = &self.logs.rows;
-        let required: Vec<Requirement> = rows.iter().map(|log| Requirement::exactly(log)).collect();
+        let required: Vec<RequiredLog> = rows.iter().map(|log| RequiredLog::exactly(log)).collect();
         self.undo(last_term, &required)
     }
 
@@ -158,7 +158,7 @@ impl<'a> Search<'a> {
     }
 
     /// Searches for a history that meets the requirements `after` at the end of `term`.
-    fn undo(&mut self, term: u8, after: &[Requirement<'a>]) -> Option<LogHistory> {
+    fn undo(&mut self, term: u8, after: &[RequiredLog<'a>]) -> Option<LogHistory> {
         let mut key: Vec<u32> = after.iter().map(|it| it.key()).collect();
         insertion_sort(&mut key);
         key.push(term.into());
@@ -190,7 +190,7 @@ impl<'a> Search<'a> {
     }
 
     /// Undoes a term that appears in the logs.
-    fn undo_appending(&mut self, term: u8, after: &[Requirement<'a>]) -> Option<LogHistory> {
+    fn undo_appending(&mut self, term: u8, after: &[RequiredLog<'a>]) -> Option<LogHistory> {
         let leader = (0..after.len())
             .rev()
             .max_by_key(|it| after[*it].last_entry())?;
@@ -205,7 +205,7 @@ impl<'a> Search<'a> {
             }
             return None;
         }
-        before[leader] = Requirement::exactly(base);
+        before[leader] = RequiredLog::exactly(base);
         self.descend(
             UndoneTerm {
                 term,
@@ -222,7 +222,7 @@ impl<'a> Search<'a> {
         &mut self,
         term: u8,
         holder: usize,
-        after: &[Requirement<'a>],
+        after: &[RequiredLog<'a>],
     ) -> Option<LogHistory> {
         let own = after[holder];
         let log = own.log.filter(|log| !log.is_empty())?;
@@ -257,7 +257,7 @@ impl<'a> Search<'a> {
             }
         });
         leaders.find_map(|leader| {
-            before[leader] = Requirement { hidden_term, ..own };
+            before[leader] = RequiredLog { hidden_term, ..own };
             let appended = own.hidden_term.is_some().into();
             let history = self.descend(
                 UndoneTerm {
@@ -268,7 +268,7 @@ impl<'a> Search<'a> {
                 },
                 &before,
             );
-            before[leader] = Requirement::default();
+            before[leader] = RequiredLog::default();
             history
         })
     }
@@ -276,7 +276,7 @@ impl<'a> Search<'a> {
     fn descend(
         &mut self,
         undone: UndoneTerm<'a>,
-        before: &[Requirement<'a>],
+        before: &[RequiredLog<'a>],
     ) -> Option<LogHistory> {
         let term = undone.term;
         self.path.push(undone);
@@ -286,7 +286,7 @@ impl<'a> Search<'a> {
     }
 
     /// Returns the lowest last entry with which a candidate gets a majority. Its own requirement must be the default.
-    fn last_entry_to_win(&self, voters: &[Requirement]) -> EntryId {
+    fn last_entry_to_win(&self, voters: &[RequiredLog]) -> EntryId {
         let mut entries: Vec<EntryId> = voters.iter().map(|it| it.last_entry()).collect();
         insertion_sort(&mut entries);
         entries[self.logs.quorum() - 1]
@@ -311,8 +311,8 @@ impl<'a> Search<'a> {
 }
 
 /// Drops the requirements that a leader with `log` can meet by replicating it. That includes its own.
-fn without_prefixes_of<'a>(log: &[u8], required: &[Requirement<'a>]) -> Vec<Requirement<'a>> {
-    let is_met = |it: &Requirement| {
+fn without_prefixes_of<'a>(log: &[u8], required: &[RequiredLog<'a>]) -> Vec<RequiredLog<'a>> {
+    let is_met = |it: &RequiredLog| {
         it.log
             .is_some_and(|own| !own.is_empty() && log.starts_with(own))
     };
@@ -320,7 +320,7 @@ fn without_prefixes_of<'a>(log: &[u8], required: &[Requirement<'a>]) -> Vec<Requ
         .iter()
         .map(|it| {
             if is_met(it) {
-                Requirement::default()
+                RequiredLog::default()
             } else {
                 *it
             }

@@ -115,7 +115,7 @@ fn answers_use_the_indexes_of_the_header() {
         );
         for (note, expected) in [
             (notation.earlier_entries_note(logs), assumption),
-            (notation.run_indexes_note(), run),
+            (notation.renumbering_note(), run),
         ] {
             assert_eq!(note.is_some(), expected.is_some(), "{first}");
             assert!(

@@ -60,7 +60,7 @@ impl Notation {
     }
 
     /// States how a run numbers the entries, if that differs from the question.
-    pub fn run_indexes_note(&self) -> Option<String> {
+    pub fn renumbering_note(&self) -> Option<String> {
         let (index, other) = (self.first_index(), self.for_run().first_index());
         (index != other).then(|| tr!("given.read.run-indexes", index = index, other = other))
     }

@@ -34,7 +34,7 @@ fn warn_deprecated(call: &mut Invocation, command: &str) {
 }
 
 fn save(call: &mut Invocation) -> Result<NextStep, StopReason> {
-    let [path] = exact_args(call, call.release().snapshot_save_usage)?;
+    let [path] = exact_args(call, call.release().snapshot_save_args_error)?;
     let client = client_from_flags(call)?;
     if client.endpoints.len() != 1 {
         let all = client.endpoints.join(" ");

@@ -143,7 +143,7 @@ impl Statement {
         let mut notes = given.notes;
         notes.extend(given.warning);
         notes.extend(given.notation.earlier_entries_note(&given.logs));
-        notes.extend(given.notation.run_indexes_note());
+        notes.extend(given.notation.renumbering_note());
         given.has_entry_note.then(|| notes.join(" "))
     }
 }

@@ -2,7 +2,7 @@
 
 mod cell;
 mod legend;
-mod marks;
+mod markers;
 mod messages;
 mod row;
 mod scroller;

@@ -1,7 +1,7 @@
 //! One member's row in the *Logs* view: its power button, name, cells and note.
 
 use super::cell::{view_cell, view_snapshot};
-use super::marks::view_markers;
+use super::markers::view_markers;
 use super::{view_lines, view_rect, view_text};
 use crate::ui::components::{
     election_timer_arc, leader_crown, member_shape, on_activation_key, on_click, role_attribute,

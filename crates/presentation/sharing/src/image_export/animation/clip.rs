@@ -1,6 +1,6 @@
 //! The range of a run to export, and the frames of its animation. Both are computed in slices, since a run can be long.
 
-use super::marks::{ActionMarker, action_markers};
+use super::markers::{ActionMarker, action_markers};
 use super::pacer::{
     AnimationFrame, Caption, LAST_FRAME_MS, MAX_DURATION_MS, Pacer, PacerGoal, READING_MS,
 };

@@ -4,11 +4,11 @@
 //! gets its reading time, because a reader can't pause a GIF. `pacer` applies these rules, and `clip` chooses the range.
 
 mod clip;
-mod marks;
+mod markers;
 mod pacer;
 #[cfg(test)]
 mod tests;
 
 pub use clip::{CaptionedScript, Clip, RangeHandle};
-pub use marks::ActionMarker;
+pub use markers::ActionMarker;
 pub use pacer::{AnimationFrame, Caption, MAX_DURATION_MS, MessageMotion};
