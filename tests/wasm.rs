@@ -3,8 +3,8 @@
 #![cfg(target_arch = "wasm32")]
 
 mod support {
-    pub mod chaos_hashes;
-    pub mod scripts;
+    pub(crate) mod chaos_hashes;
+    pub(crate) mod scripts;
 }
 
 use quorum_script::Verdict;

@@ -53,8 +53,8 @@ pub fn deliveries_per_second() {
                 let mut load = WorldLoad::new(members as usize, in_flight, checked);
                 let units = ["deliveries/s", "writes/s", "events/s"];
                 measure(&format!("{name}, {label}"), units, || {
-                    let WorldWork { events, writes } = load.run(DELIVERIES);
-                    [DELIVERIES, writes, events]
+                    let WorldWork { steps, writes } = load.run(DELIVERIES);
+                    [DELIVERIES, writes, steps]
                 });
             }
         }
@@ -143,7 +143,7 @@ pub fn given_logs_latency() {
         };
         std::hint::black_box((
             lines,
-            input.notation.explain(logs, &answer),
+            input.notation.explain_verdict(logs, &answer),
             logs.electable(),
             logs.fates(),
         ));

@@ -82,8 +82,9 @@ function document(stage, crates, checkout, target) {
 function runReleasedExamples(stage, checkout, rustdocs) {
   const program = `${folder}/program`;
   mkdirSync(`${program}/src`, { recursive: true });
-  const crates = [...readFileSync('Cargo.toml', 'utf8').matchAll(/^(quorum-[\w-]+) = \{ path = "(.+)" \}/gm)];
-  const dependencies = [['', 'quorum', '.'], ...crates].map(([, name, at]) => `${name} = { path = ${JSON.stringify(path.resolve(at))} }`);
+  // Our crates, and the two others that the examples import.
+  const declared = readFileSync('Cargo.toml', 'utf8').match(/^(quorum-[\w-]+|bytes|rand_pcg) = .*/gm) ?? [];
+  const dependencies = ['quorum = { path = "." }', ...declared].map((line) => line.replace('path = "', 'path = "../../../'));
   const manifest = ['[workspace]', '[package]', 'name = "program"', 'edition = "2024"', '[dependencies]', ...dependencies];
   writeFileSync(`${program}/Cargo.toml`, manifest.join('\n'));
   const docs = rustdocs.flatMap(({ index }) => Object.values(index).flatMap((item) => (item.docs?.includes('```') ? item.docs : [])));

@@ -231,7 +231,7 @@ pub struct LeaderChange {
     pub new_leader: Option<usize>,
     /// The time of the new leader's election, or the end of the logs if there was none.
     pub at: Timestamp,
-    /// The length of the leaderless period before `at`, in microseconds, or [`LeaderChange::UNKNOWN_GAP`].
+    /// The length of the leaderless period before `at`, in microseconds, or `LeaderChange::UNKNOWN_GAP`.
     #[serde(rename = "without")]
     pub leaderless_us: i64,
     /// Whether the change was a graceful leadership transfer.

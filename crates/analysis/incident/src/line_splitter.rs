@@ -5,6 +5,7 @@ use super::exports::{CsvExport, JsonExport};
 use flate2::write::MultiGzDecoder;
 use memchr::memchr2;
 use quorum_base::{BOM, Utf8Transcoder};
+use std::borrow::Cow;
 use std::io::Write;
 
 /// The callback that receives each complete line.
@@ -134,11 +135,14 @@ impl LineSplitter {
     }
 
     fn emit_line(&mut self, line: &[u8], emit: LineCallback<'_>) {
-        let mut line = String::from_utf8_lossy(line);
-        // Text copied from a web page may contain non-breaking spaces. Concatenated files each have a byte-order mark.
-        if !line.is_ascii() {
-            line = line.trim_start_matches(BOM).replace('\u{a0}', " ").into();
-        }
+        let line = match std::str::from_utf8(line) {
+            Ok(line) if line.is_ascii() => Cow::Borrowed(line),
+            // Text copied from a web page may contain non-breaking spaces. Concatenated files each have a byte-order mark.
+            _ => String::from_utf8_lossy(line)
+                .trim_start_matches(BOM)
+                .replace('\u{a0}', " ")
+                .into(),
+        };
         if let Some(csv) = &mut self.csv {
             return emit(&csv.convert(&line));
         }

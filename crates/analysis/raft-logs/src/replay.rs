@@ -26,7 +26,7 @@ pub struct ReplayFailure;
 
 type ReplayResult<T = ()> = Result<T, ReplayFailure>;
 
-/// A finished run that produces given logs, and may continue to a [`WatchGoal`].
+/// A finished run that produces given logs, and may continue to a [`DemonstrationGoal`].
 #[derive(Clone, Debug)]
 pub struct Demonstration {
     pub session: Session,

@@ -6,7 +6,7 @@ use super::version::Release;
 use super::{cobra, etcdutl, flags, v2, v3};
 use quorum_cluster::EtcdVersion;
 
-/// A summary of an `etcdctl` or `etcdutl` command line, as returned by [`inspect_command_line_for`].
+/// A summary of an `etcdctl` or `etcdutl` command line, as returned by [`inspect_command_line`].
 #[derive(Clone, Default, PartialEq, Eq, Debug)]
 pub struct CommandLineInfo {
     /// The unabbreviated subcommand names, such as `["member", "add"]`. Empty if the line runs another program.

@@ -33,7 +33,7 @@ pub enum Failure {
 
 impl Failure {
     /// Returns whether two failures are of the same kind, ignoring their details. Safety violations must concern the
-    /// same property, and liveness failures must have the same [`Stuck`] variant.
+    /// same property, and liveness failures must have the same [`LivenessFailure`] variant.
     pub fn is_same_kind(&self, other: &Failure) -> bool {
         match (self, other) {
             (Failure::SafetyViolation(one), Failure::SafetyViolation(other)) => {

@@ -237,7 +237,7 @@ impl<'a> Parser<'a> {
         let late = fences
             .find(|fence| fence.tag != "quorum" && !(is_interactive && fence.tag == "explain"));
         let late = late.map(|fence| fence.byte_range.clone());
-        // A decision question may end with its takeaway (`Moral`).
+        // A decision question may end with its takeaway (`Takeaway`).
         let text = section.first_text_range_after(section.epilogue_range().end);
         let text = text.filter(|_| self.deciding_member_range(section).is_none());
         if let Some(late) = text.or(late) {

@@ -68,7 +68,7 @@ impl GivenLogs {
         leaders
     }
 
-    /// Returns the fate of each of [`GivenLogs::entries`].
+    /// Returns the fate of each of `GivenLogs::entries`.
     pub fn fates(&self) -> Vec<(EntryId, EntryFate)> {
         let leaders = self.future_leaders();
         let fate = |entry: EntryId| match leaders

@@ -44,7 +44,7 @@ impl ShownKey {
         self.follow(session, true);
     }
 
-    /// Does the same as [`ShownKey::update_with_reads`]. Before the run's first request, it shows that request's key.
+    /// Does the same as `ShownKey::update_with_reads`. Before the run's first request, it shows that request's key.
     pub fn update_from_start(&mut self, session: &Session) {
         self.follow(session, true);
         let operations = session.branch_operations().iter().take(MAX_SCAN_OPS);

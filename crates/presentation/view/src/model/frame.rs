@@ -215,7 +215,7 @@ pub enum RoleView {
     Crashed,
 }
 
-/// An election timer, drawn as an arc. At time `t`, the arc covers `(t − started) / scale_us` of the full circle.
+/// An election timer, drawn as an arc. At time `t`, the arc covers `(t − started) / max_timeout_us` of the full circle.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub struct TimerView {
     /// The time of the last reset, either by a message from the leader or by granting a vote.

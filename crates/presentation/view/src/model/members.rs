@@ -42,7 +42,7 @@ pub(crate) fn main_cluster_leader(world: &World) -> Option<&Member> {
     world.leader_of(world.main_cluster()?)
 }
 
-/// Returns the Raft node of [`main_cluster_leader`].
+/// Returns the Raft node of `main_cluster_leader`.
 pub fn leader_node(world: &World) -> Option<&Node> {
     Some(main_cluster_leader(world)?.server()?.node())
 }

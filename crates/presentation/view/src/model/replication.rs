@@ -38,7 +38,7 @@ pub struct MemberValue {
     /// Whether the member acts as leader although another one was elected in a later term.
     pub is_stale_leader: bool,
     /// The number of other keys in the member's store. It is 0 until
-    /// [`count_other_keys`](ReplicationView::count_other_keys) is called.
+    /// `count_other_keys` is called.
     pub other_keys: usize,
 }
 

@@ -131,7 +131,7 @@ impl Response {
         }
     }
 
-    /// Returns [`Self::text`], or for a success a text such as `OK after 41 ms`.
+    /// Returns `Self::text`, or for a success a text such as `OK after 41 ms`.
     pub fn text_with_latency(self) -> String {
         match self {
             Response::Ok(us) => tr!("writes.ok-after", time = format_duration(us)),

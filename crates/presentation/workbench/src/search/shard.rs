@@ -257,7 +257,7 @@ impl ShardReport {
         serde_json::to_string(&report).unwrap_or_default()
     }
 
-    /// Parses the output of [`ShardReport::to_json`]. Returns `None` if it is invalid.
+    /// Parses the output of `ShardReport::to_json`. Returns `None` if it is invalid.
     pub fn from_json(text: &str) -> Option<ShardReport> {
         type ReportTuple = (u64, u64, u64, Option<(u64, String, bool)>);
         let (next_seed, runs_tried, steps, found): ReportTuple = serde_json::from_str(text).ok()?;

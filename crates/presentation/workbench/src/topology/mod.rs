@@ -2,7 +2,7 @@
 //!
 //! The simulation engine has no notion of location. Instead, the first actions of a multi-region run slow down the
 //! links between regions and give each member a name that encodes its location, such as `infra2-tokyo`
-//! ([`Location::from_member`]). Recordings and share links store actions, so they need no extra field for the topology.
+//! (`Location::from_member`). Recordings and share links store actions, so they need no extra field for the topology.
 
 mod failure_domain;
 mod placement;

@@ -55,7 +55,7 @@ pub type RegionPair = (Region, Region);
 pub struct Placement {
     /// The location of each member, in ID order.
     pub members: Vec<Location>,
-    /// The round-trip times that the user has typed, in milliseconds. Other region pairs use [`Region::rtt_ms`].
+    /// The round-trip times that the user has typed, in milliseconds. Other region pairs use `Region::rtt_ms`.
     #[doc(alias = "rtt_overrides")]
     pub typed: Vec<(RegionPair, String)>,
 }

@@ -161,7 +161,7 @@ impl WhatIf {
         })
     }
 
-    /// Creates a comparison for `session` from the output of [`WhatIf::encode`].
+    /// Creates a comparison for `session` from the output of `WhatIf::encode`.
     ///
     /// # Errors
     /// Returns a message if `code` cannot be decoded or [`WhatIf::new`] rejects its settings.
@@ -257,7 +257,7 @@ impl WhatIf {
         self.first_seed_variant_run.is_some()
     }
 
-    /// Divides the remaining seeds among `threads` workers. Returns one JSON task per worker, for [`WhatIf::run_task`].
+    /// Divides the remaining seeds among `threads` workers. Returns one JSON task per worker, for `WhatIf::run_task`.
     pub fn worker_tasks(&self, threads: usize) -> Vec<String> {
         let run = Saved::from(self.recording.clone()).to_base64url();
         let others = self.encode();
@@ -286,7 +286,7 @@ impl WhatIf {
         Some(())
     }
 
-    /// Stores a result that [`WhatIf::run_task`] emitted in a worker. Ignores invalid JSON.
+    /// Stores a result that `WhatIf::run_task` emitted in a worker. Ignores invalid JSON.
     pub fn add_result(&mut self, json: &str) {
         if let Ok((seed, measured)) = serde_json::from_str(json) {
             self.metrics_by_seed.insert(seed, measured);

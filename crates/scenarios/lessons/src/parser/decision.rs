@@ -1,5 +1,5 @@
 //! Parses quiz questions that the student answers as one Raft member: the member (`as infra3`), the Raft rule that an
-//! answer breaks (`without RULE`) and the closing takeaway ([`Moral`]).
+//! answer breaks (`without RULE`) and the closing takeaway ([`Takeaway`]).
 
 use super::{FIELD_SEPARATOR, Parser};
 use crate::lesson::{DecisionQuestion, Question, Takeaway};
@@ -108,7 +108,7 @@ impl Parser<'_> {
         })
     }
 
-    /// Parses the [`Moral`]: the paragraph below the step's last script block, which states a Raft rule and its
+    /// Parses the [`Takeaway`]: the paragraph below the step's last script block, which states a Raft rule and its
     /// purpose.
     fn parse_takeaway(&mut self, section: &Section<'_>) -> Option<Takeaway> {
         let from = section.fences_tagged("quorum").next_back()?.byte_range.end;

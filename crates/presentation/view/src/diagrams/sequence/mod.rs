@@ -1,10 +1,10 @@
 //! The sequence diagram (space-time diagram). Time runs to the right, each client and member has a lane, and a message
 //! is a slanted arrow from the sender's lane to the receiver's.
 //!
-//! [`sequence`] lays out the visible time range of a run as a [`Diagram`] of plain shapes. Each shape has a
+//! [`Figure`] lays out the visible time range of a run as a [`Diagram`] of plain shapes. Each shape has a
 //! [`ShapeStyle`], which maps to a CSS class in the app and to inline attributes in an exported SVG file ([`svg`]).
 //!
-//! The app draws a `Figure`, which can hide heartbeats, over the range that `fitted_window` chooses.
+//! A figure can hide heartbeats. The app draws it over the range that `fitted_window` chooses.
 //!
 //! Lengths are in CSS pixels and times in microseconds.
 

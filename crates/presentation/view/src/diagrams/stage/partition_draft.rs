@@ -86,7 +86,7 @@ impl SideAssignment {
     }
 
     /// Returns the links that the partition would cut, as `(sender, receiver)` pairs. `Direction::Both` cuts all links
-    /// between groups, `There` only those that leave the first group, and `Back` only those that enter the first group.
+    /// between groups, `Forward` only those that leave the first group, and `Back` only those that enter the first group.
     pub fn links_to_cut(&self, direction: Direction) -> Vec<(Address, Address)> {
         let ends = self.members.iter();
         let pairs = ends.flat_map(|from| self.members.iter().map(move |to| (from, to)));

@@ -70,7 +70,7 @@ pub(crate) fn layout_partition(
     layout_partition_avoiding(layout, sides, cards, &[])
 }
 
-/// Like [`layout_partition`], but also keeps the `reserved` areas free.
+/// Like `layout_partition`, but also keeps the `reserved` areas free.
 pub fn layout_partition_avoiding(
     layout: &StageLayout,
     sides: &[Vec<NodeId>],

@@ -36,7 +36,7 @@ const MAX_SETUP_STEPS: u64 = 20_000;
 ///
 /// # Errors
 /// Returns the error of the first action that fails, which can happen if the session is not new.
-pub fn launch_cluster(session: &mut Session) -> Result<(), ActionError> {
+pub fn set_up_by_kubeadm(session: &mut Session) -> Result<(), ActionError> {
     let machines: Vec<NodeId> = session.options().member_ids().collect();
     let launches = machines.iter();
     let launches = launches.map(|machine| Launch::control_plane(*machine, machines.len()));
@@ -86,7 +86,7 @@ pub fn launch_cluster(session: &mut Session) -> Result<(), ActionError> {
 /// # Errors
 /// Returns the error of the first action that fails, which can happen if the session is not new.
 pub fn run_kubeadm_startup(session: &mut Session) -> Result<(), ActionError> {
-    launch_cluster(session)?;
+    set_up_by_kubeadm(session)?;
     let has_objects = |member: &Member| {
         member
             .server()
@@ -125,7 +125,7 @@ mod tests {
     /// Returns a three-member control plane in which the certificates of machine 2 have just expired.
     fn session_with_expired_certificates() -> Session {
         let mut session = Session::new(WorldOptions::with_members(3), 1).unwrap();
-        launch_cluster(&mut session).unwrap();
+        set_up_by_kubeadm(&mut session).unwrap();
         session.advance(2_000_000);
         let certificates = Certificates {
             machine: 2,

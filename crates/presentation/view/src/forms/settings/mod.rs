@@ -8,7 +8,7 @@ mod tests;
 mod warnings;
 
 use crate::forms::commands::{NumberError, NumberSpec, Unit, parse_number};
-pub use kubeadm::{launch_cluster as set_up_by_kubeadm, run_kubeadm_startup};
+pub use kubeadm::{run_kubeadm_startup, set_up_by_kubeadm};
 pub use members_and_seed::{parse_members, parse_seed};
 pub use presets::Preset;
 use quorum_cluster::{MAX_DURATION_US, WorldOptions};

@@ -77,7 +77,7 @@ impl Names {
         self.describe_with_cause(session, event)
     }
 
-    /// Describes an event of `session` like [`Names::describe`], but distinguishes a shutdown from a crash, and the
+    /// Describes an event of `session` like `Names::describe`, but distinguishes a shutdown from a crash, and the
     /// writes that a recovery has discarded from a safety violation. It also lists every side of a partition.
     pub fn describe_with_cause(
         &self,
