@@ -10,6 +10,8 @@ import path from 'node:path';
 const RELEASE = '30e06466';
 /** The stable crates. Of the others, the library has only the types that `src/lib.rs` names. */
 const STABLE_CRATES = ['raft', 'kv', 'cluster', 'timeline', 'script', 'check'];
+/** The documented items that have been removed or changed on purpose since then. The changelog has their upgrade steps. */
+const ACCEPTED_BREAKS = ['quorum_script::Scenario::played', 'quorum_script::Scenario::script'];
 /** The sentence by which an enum's documentation allows new variants. */
 const MAY_GROW = 'Later versions may add variants';
 const folder = path.resolve('target/public-api');
@@ -54,20 +56,21 @@ export function breakingChanges({ ok, output }, growing, types) {
   if (!ok && changes.length === 0) return [output];
   return changes
     .filter(({ lint, item }) => lint !== 'enum_variant_added' || !growing.some((name) => item.startsWith(`variant ${name}:`)))
+    .filter(({ item }) => !ACCEPTED_BREAKS.includes(item.split(',')[0]))
     .filter(({ item }) => types?.some((name) => new RegExp(`\\b${name}\\b`).test(item)) ?? true)
     .map(({ lint, item }) => `${lint}: ${item}`);
 }
 
 /**
  * Writes the rustdoc JSON of some crates of a checkout to `<target>/doc`. cargo-semver-checks could do that itself, but it would
- * compile the dependencies once per crate and ignore Cargo.lock.
+ * compile the dependencies once per crate and ignore Cargo.lock. Hidden items are left out, since no doc shows them.
  * @param {Stage} stage
  * @param {string[]} crates
  * @param {string} checkout
  * @param {string} target
  */
 function document(stage, crates, checkout, target) {
-  const RUSTDOCFLAGS = '-Zunstable-options --output-format=json --document-private-items --document-hidden-items --cap-lints=allow';
+  const RUSTDOCFLAGS = '-Zunstable-options --output-format=json --cap-lints=allow';
   const packages = crates.map((crate) => `--package=quorum-${crate.replaceAll('_', '-')}`);
   const command = ['cargo', 'doc', '--lib', '--no-deps', '--locked', ...packages, '--manifest-path', `${checkout}/Cargo.toml`];
   return stage.run([...command, '--target-dir', target], { env: { RUSTC_BOOTSTRAP: '1', RUSTDOCFLAGS } });
@@ -83,7 +86,7 @@ function runReleasedExamples(stage, checkout, rustdocs) {
   const program = `${folder}/program`;
   mkdirSync(`${program}/src`, { recursive: true });
   // Our crates, and the two others that the examples import.
-  const declared = readFileSync('Cargo.toml', 'utf8').match(/^(quorum-[\w-]+|bytes|rand_pcg) = .*/gm) ?? [];
+  const declared = readFileSync('Cargo.toml', 'utf8').match(/^(quorum-[\w-]+|bytes|rand_pcg) = \{ (path|version) .*/gm) ?? [];
   const dependencies = ['quorum = { path = "." }', ...declared].map((line) => line.replace('path = "', 'path = "../../../'));
   const manifest = ['[workspace]', '[package]', 'name = "program"', 'edition = "2024"', '[dependencies]', ...dependencies];
   writeFileSync(`${program}/Cargo.toml`, manifest.join('\n'));

@@ -7,7 +7,7 @@ use ::raft::{Config, RawNode, StateRole};
 use std::collections::VecDeque;
 
 /// A cluster of `raft-rs` nodes that exchange messages through a single FIFO queue.
-pub struct TikvLoad {
+pub(crate) struct TikvLoad {
     nodes: Vec<RawNode<MemStorage>>,
     queue: VecDeque<Message>,
     in_flight: u64,
@@ -23,7 +23,7 @@ impl TikvLoad {
     ///
     /// # Panics
     /// Panics if `members` is 0, or if `raft-rs` rejects a call that its documentation allows.
-    pub fn new(members: u64, in_flight: u64) -> TikvLoad {
+    pub(crate) fn new(members: u64, in_flight: u64) -> TikvLoad {
         let logger = slog::Logger::root(slog::Discard, slog::o!());
         let ids: Vec<u64> = (1..=members).collect();
         let node = |id: &u64| {
@@ -54,7 +54,7 @@ impl TikvLoad {
     }
 
     /// Delivers `deliveries` messages, and returns the number of writes committed meanwhile.
-    pub fn run(&mut self, deliveries: u64) -> u64 {
+    pub(crate) fn run(&mut self, deliveries: u64) -> u64 {
         let before = self.committed;
         for _ in 0..deliveries {
             self.refill_proposals();

@@ -46,8 +46,6 @@ pub struct LessonPage {
     pub can_go_back: bool,
     /// Whether the student has left the lesson's scripted run to experiment.
     pub is_exploring: bool,
-    /// Whether the student can go back to the simulation run in which they worked on the previous step's task.
-    pub has_student_run: bool,
     /// The lesson's closing text, as `(main takeaway, optional suggestion of what to try next)`.
     pub conclusion: (String, Option<String>),
 }
@@ -108,7 +106,6 @@ pub fn step_page(guide: &Guide, session: &Session) -> LessonPage {
         forward_label: guide.forward_label(),
         can_go_back: guide.can_go_back(),
         is_exploring,
-        has_student_run: guide.has_previous_attempt(),
         conclusion: (lesson.objective.clone(), lesson.further_practice.clone()),
     }
 }

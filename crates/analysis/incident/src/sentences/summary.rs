@@ -17,14 +17,10 @@ pub struct IncidentSummary {
     pub availability: String,
     /// The "no problems found" message, or empty if there were problems.
     pub no_problems: String,
-    /// The count of unrecognized warnings, or empty if there are none. [`super::describe_warnings`] lists all warnings.
-    pub unrecognized: String,
 }
 
 pub fn summarize(incident: &Incident) -> IncidentSummary {
     let describer = Describer::new(incident);
-    let unrecognized = incident.unrecognized_groups();
-    let unknown: u64 = unrecognized.iter().map(|(_, n)| u64::from(*n)).sum();
     let mut findings = incident.findings.iter();
     let observations = &incident.observations;
     let is_start = |finding: &Finding| {
@@ -35,11 +31,6 @@ pub fn summarize(incident: &Incident) -> IncidentSummary {
         coverage: describer.describe_coverage(),
         availability: describer.describe_availability(),
         no_problems: if is_quiet { tr!("incident.quiet") } else { "" }.to_owned(),
-        unrecognized: match unknown {
-            0 => String::new(),
-            1 => tr!("incident.unknown-one").to_owned(),
-            n => tr!("incident.unknown", n = n),
-        },
     }
 }
 

@@ -29,8 +29,6 @@ const MAX_QUOTED_CHARS: usize = 24;
 pub struct LogInput {
     /// The logs. If a header row starts after index 1, they begin with assumed entries that all members share.
     pub logs: GivenLogs,
-    /// Each member's label. Empty if it has none, or if the label only repeats its number.
-    pub labels: Vec<String>,
     /// A note that says how a doubtful line was read.
     pub warning: Option<String>,
     /// The user's names and indexes.
@@ -162,20 +160,12 @@ impl<'a> Table<'a> {
         let labels: Vec<String> = logs.iter().map(|it| it.row.label.clone()).collect();
         let notation = Notation::new(labels, first_index);
         check_numbered_entries(&logs, &notation)?;
-        let label = |(n, log): (usize, &Log)| {
-            if member_number(&log.row.label) == Some(n) {
-                String::new()
-            } else {
-                log.row.label.clone()
-            }
-        };
         let (entry_note, warning) = match reading {
             Some(reading) => (Some(reading.note), reading.warning),
             None => (None, warning.or_else(|| joined_digits_warning(&logs))),
         };
         Ok(LogInput {
             logs: with_earlier_entries(&logs, notation.earlier_entries()),
-            labels: (1..).zip(&logs).map(label).collect(),
             warning,
             has_entry_note: entry_note.is_some(),
             notes: reading_notes(header_row.as_ref(), entry_note, &logs),

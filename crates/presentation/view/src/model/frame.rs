@@ -199,8 +199,6 @@ pub struct KeyView {
     pub value: String,
     /// The store revision at which the key was last modified.
     pub mod_revision: u64,
-    /// The number of puts to the key since it was created.
-    pub version: u64,
 }
 
 /// A member's Raft role, or `Crashed` if it is down.

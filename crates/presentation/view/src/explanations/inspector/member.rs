@@ -49,7 +49,6 @@ pub(crate) fn first_keys(store: &Store) -> Vec<KeyView> {
         key: lossy_text(&kv.key),
         value: preview_value(&kv.value),
         mod_revision: kv.mod_revision.0,
-        version: kv.version,
     });
     keys.collect()
 }

@@ -1,7 +1,6 @@
 //! View model of the inspector's message page: a network message's RPC name, fields and delivery state. Names follow
 //! the figures of the Raft paper; extensions such as pre-vote and ReadIndex are named in the same style.
 
-use crate::model::frame::MessageShape;
 use crate::model::member_names::Names;
 use crate::model::packets::{event_endpoints, event_packet};
 use crate::text::wording::labels::{format_call, response_lines};
@@ -19,8 +18,6 @@ pub struct MessageView {
     pub to: Address,
     /// The short label that the message has on the stage (cluster diagram).
     pub label: String,
-    /// The message's shape on the stage (cluster diagram), which distinguishes requests from replies.
-    pub shape: MessageShape,
     /// The Raft term in the message, if any. The UI colours messages by term.
     pub term: Option<Term>,
     /// The RPC name in the style of the Raft paper: `AppendEntries RPC`, `RequestVote reply`.
@@ -94,7 +91,6 @@ fn build_view(
         from,
         to,
         label: label.label,
-        shape: label.shape,
         term: label.term,
         kind: rpc_name(packet),
         fields: packet_fields(packet, names),

@@ -459,7 +459,6 @@ fn fit_ring(
         axes,
         radius,
         members: Vec::new(),
-        controls_width: 0.0,
     };
     let angles = match ids.len() {
         ..=SMALL_CLUSTER_MAX => angles().collect(),

@@ -11,8 +11,6 @@ pub enum LabelPlace {
     Below,
     /// Centred below the member, with only the name.
     NameOnly,
-    Left,
-    Right,
     /// Hidden for lack of space. Only the number inside the circle identifies the member.
     Hidden,
 }
@@ -41,8 +39,6 @@ pub struct StageLayout {
     pub radius: f64,
     /// The members, in clockwise order around the ring.
     pub members: Vec<MemberPlace>,
-    /// The width reserved for the controls in each upper corner of the stage.
-    pub controls_width: f64,
 }
 
 impl StageLayout {
