@@ -136,7 +136,7 @@ export const suites = [
   { name: 'narrator-soak', lane: 'rust', needs: 'compile', run: narratorRuns(300) },
   { name: 'clippy-comparison', lane: 'rust', run: rustLints([...compareWithTikv, '--no-run']) },
   { name: 'comparison', lane: 'rust', run: comparison(100_000, 200) },
-  { name: 'documentation', lane: 'rust', run: rustLints(['cargo', 'doc', '--no-deps', '--features', 'quorum/page'], { needsClippy: false }) },
+  { name: 'documentation', lane: 'rust', run: rustLints(['cargo', 'doc', '--no-deps', '--features', 'page'], { needsClippy: false }) },
   // Lints the code that exists only for WebAssembly. Only this build of the app has no tests, so it finds code that only they use.
   { name: 'clippy-wasm', lane: 'rust', run: rustLints(['scripts/cargo-wasm', 'check', '--features', 'page', '--lib', '--bins', '--test', 'wasm', '--test', 'wasm_speed']) },
   { name: 'wasm', lane: 'rust', run: rustTests('scripts/cargo-wasm', 'test', '--test', 'wasm', runner('scripts/run-wasm.mjs')) },
