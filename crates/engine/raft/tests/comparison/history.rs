@@ -9,9 +9,9 @@ use rand::RngExt;
 use rand_pcg::Pcg32;
 
 /// The member that receives the requests. It is none of the history's leaders.
-pub const RECEIVER: NodeId = NodeId(1);
+pub(crate) const RECEIVER: NodeId = NodeId(1);
 
-pub struct History {
+pub(crate) struct History {
     size: u64,
     last_term: Term,
     /// The leaders, by ascending term.
@@ -45,7 +45,7 @@ fn often_max(rng: &mut Pcg32, min: usize, max: usize) -> usize {
 }
 
 impl History {
-    pub fn random(rng: &mut Pcg32, size: u64) -> History {
+    pub(crate) fn random(rng: &mut Pcg32, size: u64) -> History {
         let mut history = History {
             size,
             last_term: Term(rng.random_range(1..=8)),
@@ -104,13 +104,13 @@ impl History {
     }
 
     /// Returns whether the receiver can win the election of `term` with this log.
-    pub fn allows_leader(&self, term: Term, log: &[Entry]) -> bool {
+    pub(crate) fn allows_leader(&self, term: Term, log: &[Entry]) -> bool {
         self.leaders.iter().all(|leader| leader.term != term)
             && log.starts_with(self.committed_by(term))
     }
 
     /// Returns a persistent state that the receiver can have.
-    pub fn random_disk(&self, rng: &mut Pcg32) -> Disk {
+    pub(crate) fn random_disk(&self, rng: &mut Pcg32) -> Disk {
         let term = Term(rng.random_range(0..=self.last_term.0));
         let log = self.random_log(rng, term, &[]);
         let commit = rng.random_range(0..=common_prefix(&log, self.committed_by(term)));
@@ -124,7 +124,7 @@ impl History {
     }
 
     /// Returns a request that a member can have sent to the receiver, whose state is `disk`.
-    pub fn random_request(&self, rng: &mut Pcg32, disk: &Disk) -> Envelope {
+    pub(crate) fn random_request(&self, rng: &mut Pcg32, disk: &Disk) -> Envelope {
         // Any term is possible, but those next to the receiver's are the most interesting.
         let current = disk.hard_state.term.0;
         let term = Term(match rng.random_range(0..4) {

@@ -8,13 +8,13 @@ use rand_pcg::Pcg32;
 use std::collections::VecDeque;
 
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-pub enum Implementation {
+pub(crate) enum Implementation {
     Quorum,
     Tikv,
 }
 
 /// The interface that both implementations have in common, in Quorum's types.
-pub trait RaftNode {
+pub(crate) trait RaftNode {
     fn step(&mut self, envelope: &Envelope);
     fn tick(&mut self);
     fn campaign(&mut self);
@@ -29,13 +29,13 @@ pub trait RaftNode {
 }
 
 /// A batch of work for a node's driver.
-pub struct Batch {
+pub(crate) struct Batch {
     pub messages: Vec<Envelope>,
     pub write: Option<DiskWrite>,
     pub committed: Vec<Entry>,
 }
 
-pub struct DiskWrite {
+pub(crate) struct DiskWrite {
     pub hard_state: Option<HardState>,
     pub entries: Vec<Entry>,
     pub after_sync: Vec<Envelope>,
@@ -43,7 +43,7 @@ pub struct DiskWrite {
 
 /// The persistent state of a member. The log is never compacted.
 #[derive(Clone, PartialEq, Eq, Debug, Default)]
-pub struct Disk {
+pub(crate) struct Disk {
     pub hard_state: HardState,
     pub log: Vec<Entry>,
 }
@@ -60,7 +60,7 @@ impl Disk {
 
 /// The settings of all members of a cluster.
 #[derive(Clone, Debug)]
-pub struct Settings {
+pub(crate) struct Settings {
     /// The number of members. Their IDs start at 1.
     pub size: u64,
     pub options: Options,
@@ -68,7 +68,7 @@ pub struct Settings {
 
 /// The effects of a member since they were last taken.
 #[derive(Default)]
-pub struct MemberOutput {
+pub(crate) struct MemberOutput {
     pub sent: Vec<Envelope>,
     /// The entries that the member wrote to its log, each after its predecessor there.
     pub written: Vec<(Option<Entry>, Entry)>,
@@ -76,7 +76,7 @@ pub struct MemberOutput {
 }
 
 /// A running member.
-pub struct DrivenMember {
+pub(crate) struct DrivenMember {
     pub node: Box<dyn RaftNode>,
     /// The state that survives a crash.
     pub durable: Disk,
@@ -88,7 +88,7 @@ pub struct DrivenMember {
 
 impl DrivenMember {
     /// Starts a member from its disk. Its election timeouts come from `rng`.
-    pub fn start(
+    pub(crate) fn start(
         implementation: Implementation,
         id: NodeId,
         settings: &Settings,
@@ -108,13 +108,13 @@ impl DrivenMember {
     }
 
     /// Does the node's pending work, and returns its effects. Writes stay in flight until [`DrivenMember::sync`].
-    pub fn take_output(&mut self) -> MemberOutput {
+    pub(crate) fn take_output(&mut self) -> MemberOutput {
         self.process_ready();
         std::mem::take(&mut self.output)
     }
 
     /// Makes the oldest write in flight durable, and returns whether there was one.
-    pub fn sync(&mut self) -> bool {
+    pub(crate) fn sync(&mut self) -> bool {
         self.process_ready();
         let Some(write) = self.in_flight.pop_front() else {
             return false;

@@ -6,13 +6,13 @@ use quorum_raft::*;
 use rand_pcg::Pcg32;
 use std::collections::VecDeque;
 
-pub struct OurNode {
+pub(crate) struct OurNode {
     node: Node,
     in_flight: VecDeque<WriteDone>,
 }
 
 impl OurNode {
-    pub fn new(id: NodeId, settings: &Settings, disk: &Disk, rng: Pcg32) -> OurNode {
+    pub(crate) fn new(id: NodeId, settings: &Settings, disk: &Disk, rng: Pcg32) -> OurNode {
         let state = PersistentState {
             hard_state: disk.hard_state,
             entries: disk.log.iter().cloned().collect(),

@@ -5,7 +5,7 @@ use quorum_raft::{Entry, Index, NodeId, Term};
 use std::collections::BTreeMap;
 
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-pub enum Property {
+pub(crate) enum Property {
     ElectionSafety,
     LogMatching,
     StateMachineSafety,
@@ -14,13 +14,13 @@ pub enum Property {
 }
 
 #[derive(Debug)]
-pub struct Violation {
+pub(crate) struct Violation {
     pub property: Property,
     pub details: String,
 }
 
 #[derive(Default, PartialEq, Eq, Debug)]
-pub struct SafetyChecker {
+pub(crate) struct SafetyChecker {
     pub leaders: BTreeMap<Term, NodeId>,
     /// Each entry that was ever in a log, after its predecessor there. If all logs agree on both, then by induction two
     /// logs with the same entry are identical up to it.
@@ -44,11 +44,11 @@ fn require_same<K: Ord, V: Clone + PartialEq + std::fmt::Debug>(
 }
 
 impl SafetyChecker {
-    pub fn observe_leader(&mut self, term: Term, id: NodeId) -> Result<(), Violation> {
+    pub(crate) fn observe_leader(&mut self, term: Term, id: NodeId) -> Result<(), Violation> {
         require_same(Property::ElectionSafety, &mut self.leaders, term, &id)
     }
 
-    pub fn observe_output(&mut self, output: &MemberOutput) -> Result<(), Violation> {
+    pub(crate) fn observe_output(&mut self, output: &MemberOutput) -> Result<(), Violation> {
         for pair @ (_, entry) in &output.written {
             let key = (entry.index, entry.term);
             require_same(Property::LogMatching, &mut self.written, key, pair)?;

@@ -5,13 +5,13 @@ use quorum_raft::*;
 use raft::eraftpb::{self, MessageType};
 
 /// A rejected vote. TiKV sends no reason, so this one is a placeholder, which Quorum only displays.
-pub const REJECTED: VoteVerdict = VoteVerdict::Refused(VoteRefusal::MayHavePromised);
+pub(crate) const REJECTED: VoteVerdict = VoteVerdict::Refused(VoteRefusal::MayHavePromised);
 
-pub fn optional_id(id: u64) -> Option<NodeId> {
+pub(crate) fn optional_id(id: u64) -> Option<NodeId> {
     (id != raft::INVALID_ID).then_some(NodeId(id))
 }
 
-pub fn hard_state_to_tikv(state: HardState) -> eraftpb::HardState {
+pub(crate) fn hard_state_to_tikv(state: HardState) -> eraftpb::HardState {
     eraftpb::HardState {
         term: state.term.0,
         vote: state.vote.map_or(raft::INVALID_ID, |id| id.0),
@@ -20,7 +20,7 @@ pub fn hard_state_to_tikv(state: HardState) -> eraftpb::HardState {
     }
 }
 
-pub fn hard_state_from_tikv(state: &eraftpb::HardState) -> HardState {
+pub(crate) fn hard_state_from_tikv(state: &eraftpb::HardState) -> HardState {
     HardState {
         term: Term(state.term),
         vote: optional_id(state.vote),
@@ -28,7 +28,7 @@ pub fn hard_state_from_tikv(state: &eraftpb::HardState) -> HardState {
     }
 }
 
-pub fn entry_to_tikv(entry: &Entry) -> eraftpb::Entry {
+pub(crate) fn entry_to_tikv(entry: &Entry) -> eraftpb::Entry {
     eraftpb::Entry {
         term: entry.term.0,
         index: entry.index.0,
@@ -41,7 +41,7 @@ pub fn entry_to_tikv(entry: &Entry) -> eraftpb::Entry {
     }
 }
 
-pub fn entry_from_tikv(entry: &eraftpb::Entry) -> Entry {
+pub(crate) fn entry_from_tikv(entry: &eraftpb::Entry) -> Entry {
     Entry {
         term: Term(entry.term),
         index: Index(entry.index),
@@ -70,7 +70,7 @@ fn decode_context(mut context: &[u8]) -> (Option<ReadRound>, u64) {
 }
 
 /// Converts a message. Returns `None` for [`Message::Committed`], which TiKV lacks and only membership changes need.
-pub fn message_to_tikv(envelope: &Envelope) -> Option<eraftpb::Message> {
+pub(crate) fn message_to_tikv(envelope: &Envelope) -> Option<eraftpb::Message> {
     let mut tikv = eraftpb::Message {
         from: envelope.from.0,
         to: envelope.to.0,
@@ -150,7 +150,7 @@ pub fn message_to_tikv(envelope: &Envelope) -> Option<eraftpb::Message> {
 }
 
 /// Converts a message of `sender`. The message's own `from` differs in a proposal that is forwarded a second time.
-pub fn message_from_tikv(sender: NodeId, tikv: &eraftpb::Message) -> Envelope {
+pub(crate) fn message_from_tikv(sender: NodeId, tikv: &eraftpb::Message) -> Envelope {
     let (index, log_term, commit) = (Index(tikv.index), Term(tikv.log_term), Index(tikv.commit));
     let entries = || tikv.entries.iter().map(entry_from_tikv).collect();
     let (round, sent_at) = decode_context(&tikv.context);

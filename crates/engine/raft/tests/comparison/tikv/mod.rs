@@ -1,6 +1,6 @@
 //! TiKV's node behind the common interface.
 
-pub mod convert;
+pub(crate) mod convert;
 
 use crate::member::{Batch, Disk, DiskWrite, RaftNode, Settings};
 use bytes::Bytes;
@@ -12,7 +12,7 @@ use rand_pcg::Pcg32;
 use std::collections::VecDeque;
 use std::ops::Range;
 
-pub struct TikvNode {
+pub(crate) struct TikvNode {
     node: RawNode<MemStorage>,
     /// The numbers of the `Ready` batches whose writes are in flight.
     in_flight: VecDeque<u64>,
@@ -22,7 +22,7 @@ pub struct TikvNode {
 }
 
 impl TikvNode {
-    pub fn new(id: NodeId, settings: &Settings, disk: &Disk, rng: Pcg32) -> TikvNode {
+    pub(crate) fn new(id: NodeId, settings: &Settings, disk: &Disk, rng: Pcg32) -> TikvNode {
         let options = &settings.options;
         let config = Config {
             id: id.0,
