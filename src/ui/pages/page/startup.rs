@@ -11,7 +11,7 @@ use crate::ui::storage::RunStore;
 use crate::ui::tools::{experiments, scenarios, what_if};
 use quorum_cluster::EtcdVersion;
 use quorum_timeline::Session;
-use quorum_view::playground::{TOUR_CLUSTER_SIZE, new_cluster_with_version, new_paper_cluster};
+use quorum_view::playground::{TOUR_CLUSTER_SIZE, new_cluster, new_paper_cluster};
 use quorum_view::settings::Preset;
 use quorum_words::tr;
 
@@ -67,10 +67,7 @@ impl Page {
     /// Creates the playground (the home page's interactive cluster), with automatically chosen playback speed.
     /// The standalone variant has no guided tour and no links to other routes.
     pub(crate) fn new_playground(is_standalone: bool, has_finished_tour: bool) -> Page {
-        let mut page = Page::new(new_cluster_with_version(
-            TOUR_CLUSTER_SIZE,
-            EtcdVersion::LATEST,
-        ));
+        let mut page = Page::new(new_cluster(TOUR_CLUSTER_SIZE, EtcdVersion::LATEST));
         let route = if is_standalone {
             &PlaygroundRoute::STANDALONE
         } else {

@@ -107,7 +107,7 @@ impl State {
             if player.session.world().uses_paper_preset() && !with_tour {
                 playground::new_paper_cluster(members)
             } else {
-                playground::new_cluster_with_version(members, EtcdVersion::LATEST)
+                playground::new_cluster(members, EtcdVersion::LATEST)
             }
         });
         player.emit(Effect::RestartCluster {

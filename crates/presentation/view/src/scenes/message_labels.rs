@@ -52,8 +52,9 @@ impl<'a> ValueLabeller<'a> {
         }
     }
 
-    /// Builds the view model at the playhead like [`crate::frame()`], but follows the key, and labels each message with the value that it
-    /// writes. Lost messages that get no label, such as heartbeats, are omitted. `narration` is that at the playhead.
+    /// Builds the view model at the playhead like [`crate::frame()`], but with the key's replication, and labels each
+    /// message with the value that it writes. Lost messages that get no label, such as heartbeats, are omitted.
+    /// `narration` is that at the playhead.
     pub fn build_narrated_frame(
         self,
         session: &Session,

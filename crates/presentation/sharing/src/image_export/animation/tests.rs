@@ -124,7 +124,7 @@ fn commit_counts(clip: &Clip) -> Vec<(usize, usize, u32)> {
 
 #[test]
 fn write_plays_from_before_the_request_to_its_outcome_without_the_setup() {
-    let mut session = new_cluster(5);
+    let mut session = new_cluster(5, Default::default());
     session.advance(30_000_000);
     let before = session.position();
     write(&mut session, "ann");
@@ -181,7 +181,7 @@ fn commit_is_held_at_exactly_the_quorum_even_if_all_acknowledgements_arrive_toge
 
 #[test]
 fn failover_ends_with_the_new_leader_although_the_run_has_not_reached_it() {
-    let mut session = new_cluster(5);
+    let mut session = new_cluster(5, Default::default());
     let member = leader(&session);
     session.act(Action::Crash { member }).unwrap();
     let clip = clip_of(&session);
@@ -201,7 +201,7 @@ fn failover_ends_with_the_new_leader_although_the_run_has_not_reached_it() {
 
 #[test]
 fn long_wait_for_a_timeout_is_cut_but_its_result_is_shown() {
-    let mut session = new_cluster(6);
+    let mut session = new_cluster(6, Default::default());
     partition(&mut session);
     write(&mut session, "ann");
     let clip = clip_of(&session);
@@ -235,7 +235,7 @@ fn long_wait_for_a_timeout_is_cut_but_its_result_is_shown() {
 #[test]
 fn idle_time_between_actions_adds_nothing() {
     let duration = |idle_us| {
-        let mut session = new_cluster(3);
+        let mut session = new_cluster(3, Default::default());
         write(&mut session, "ann");
         session.advance(idle_us);
         write(&mut session, "bob");
@@ -255,7 +255,7 @@ fn idle_time_between_actions_adds_nothing() {
 
 #[test]
 fn idle_cluster_is_described_only_before_the_first_action() {
-    let mut session = new_cluster(3);
+    let mut session = new_cluster(3, Default::default());
     write(&mut session, "ann");
     session.advance(5_000_000);
     write(&mut session, "bob");
@@ -265,7 +265,7 @@ fn idle_cluster_is_described_only_before_the_first_action() {
 
 #[test]
 fn time_between_the_requests_of_a_slow_workload_is_cut() {
-    let mut session = new_cluster(3);
+    let mut session = new_cluster(3, Default::default());
     let load = quorum_cluster::Workload {
         per_second: 1,
         ..Default::default()
@@ -292,7 +292,7 @@ fn time_between_the_requests_of_a_slow_workload_is_cut() {
 
 #[test]
 fn each_sentence_shows_at_most_two_seconds_of_waiting() {
-    let mut session = new_cluster(3);
+    let mut session = new_cluster(3, Default::default());
     for member in [1, 2, 3].map(NodeId) {
         session.act(Action::Crash { member }).unwrap();
     }
@@ -341,7 +341,7 @@ fn handle_returns_to_the_exact_start_and_can_leave_it_in_one_step() {
 }
 
 fn long_run() -> Session {
-    let mut session = new_cluster(3);
+    let mut session = new_cluster(3, Default::default());
     for value in 0..40 {
         write(&mut session, &format!("v{value}"));
         session.advance(1_000_000);
@@ -407,7 +407,7 @@ fn shortened_animation_does_not_start_with_the_end_of_a_sentence() {
 
 #[test]
 fn every_failover_shows_its_wait_for_the_election_timeout() {
-    let mut session = new_cluster(7);
+    let mut session = new_cluster(7, Default::default());
     for _ in 0..3 {
         let member = leader(&session);
         session.act(Action::Crash { member }).unwrap();
@@ -424,7 +424,7 @@ fn every_failover_shows_its_wait_for_the_election_timeout() {
 
 #[test]
 fn repeated_partition_is_shown_each_time() {
-    let mut session = new_cluster(3);
+    let mut session = new_cluster(3, Default::default());
     let member = NodeId(leader(&session).0 % 3 + 1);
     let groups = vec![vec![member]];
     for _ in 0..2 {
@@ -440,7 +440,7 @@ fn repeated_partition_is_shown_each_time() {
 
 #[test]
 fn result_of_a_write_is_shown_before_the_next_action() {
-    for mut session in [new_cluster(3), new_paper_cluster(3)] {
+    for mut session in [new_cluster(3, Default::default()), new_paper_cluster(3)] {
         session.advance(3_000_000);
         write(&mut session, "ann");
         session.advance(5_000_000);
@@ -457,7 +457,7 @@ fn result_of_a_write_is_shown_before_the_next_action() {
 
 #[test]
 fn longer_caption_stays_longer_up_to_four_seconds() {
-    let session = new_cluster(3);
+    let session = new_cluster(3, Default::default());
     let start = session.position();
     let held_ms = [10, 100, 1_000].map(|length| {
         let mut session = session.clone();
@@ -472,7 +472,7 @@ fn longer_caption_stays_longer_up_to_four_seconds() {
 
 #[test]
 fn run_under_load_is_planned_without_playing_all_of_it() {
-    let mut session = new_cluster(3);
+    let mut session = new_cluster(3, Default::default());
     let (client, load) = (ClientId(0), Some(Default::default()));
     session.act(Action::SetLoad { client, load }).unwrap();
     assert!((3_100..30_000).contains(&clip_of(&session).duration_ms()));
@@ -494,7 +494,7 @@ fn run_under_load_is_planned_without_playing_all_of_it() {
 
 #[test]
 fn run_without_actions_has_nothing_to_animate() {
-    assert!(!clip_of(&new_cluster(5)).has_actions());
+    assert!(!clip_of(&new_cluster(5, Default::default())).has_actions());
     assert!(!clip_of(&new_paper_cluster(5)).has_actions());
     let mut session = Session::new(WorldOptions::with_members(3), 7).unwrap();
     session.advance(3_000_000);
@@ -591,7 +591,7 @@ fn sentences_stay_for_their_reading_time_in_random_runs() {
         let new = if seed % 4 == 0 {
             new_paper_cluster
         } else {
-            new_cluster
+            |members| new_cluster(members, Default::default())
         };
         let mut session = new(members as usize);
         for step in 0..1 + random.below(6) {

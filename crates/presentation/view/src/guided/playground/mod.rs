@@ -39,12 +39,7 @@ pub const CLUSTER_SIZES: RangeInclusive<usize> = 1..=9;
 
 /// Returns a session whose cluster has elected a leader and replicated a first value. `members` is clamped to
 /// [`CLUSTER_SIZES`].
-pub fn new_cluster(members: usize) -> Session {
-    new_cluster_with_version(members, EtcdVersion::default())
-}
-
-/// Like [`new_cluster`], but with the given version of etcd.
-pub fn new_cluster_with_version(members: usize, version: EtcdVersion) -> Session {
+pub fn new_cluster(members: usize, version: EtcdVersion) -> Session {
     let members = members.clamp(*CLUSTER_SIZES.start(), *CLUSTER_SIZES.end());
     let options = Preset::default().options_with_members(members);
     let session = Session::with_etcd_version(options, SEED, version);

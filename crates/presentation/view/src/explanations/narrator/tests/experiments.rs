@@ -435,7 +435,7 @@ fn each_experiment_takes_at_most_four_instructions() {
 
 #[test]
 fn three_members_tolerate_one_crash_as_the_experiment_with_four_says() {
-    let mut session = new_cluster(3);
+    let mut session = new_cluster(3, Default::default());
     for (member, is_available) in [(NodeId(1), true), (NodeId(2), false)] {
         session.act(Action::Crash { member }).unwrap();
         session.advance(5_000_000);

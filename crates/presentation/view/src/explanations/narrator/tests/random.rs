@@ -456,7 +456,7 @@ fn run_seed(seed: u64) -> Coverage {
     let mut run = if seed % 10 == 6 {
         CheckedRun::new(new_paper_cluster(1 + (seed / 2 % 9) as usize))
     } else if is_playground {
-        CheckedRun::replay(new_cluster(1 + (seed / 2 % 9) as usize))
+        CheckedRun::replay(new_cluster(1 + (seed / 2 % 9) as usize, Default::default()))
     } else {
         workbench_run(seed, &mut random)
     };

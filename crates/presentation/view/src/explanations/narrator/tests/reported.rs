@@ -578,7 +578,13 @@ fn first_commit_is_reported_as_long_as_later_ones_but_the_playground_starts_idle
         assert!(narrate(&play(3, &format!("{earlier}wait 400ms")).session).is_steady);
     }
     for members in crate::guided::playground::CLUSTER_SIZES {
-        assert!(narrate(&crate::guided::playground::new_cluster(members)).is_steady);
+        assert!(
+            narrate(&crate::guided::playground::new_cluster(
+                members,
+                Default::default()
+            ))
+            .is_steady
+        );
     }
 }
 

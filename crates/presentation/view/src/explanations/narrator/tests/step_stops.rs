@@ -58,7 +58,7 @@ fn step_through(seed: u64, coverage: &mut Coverage) -> (Session, Vec<Position>) 
     let mut session = if seed % 4 == 3 {
         new_paper_cluster(members)
     } else {
-        new_cluster(members)
+        new_cluster(members, Default::default())
     };
     let mut stops = vec![session.position()];
     for _ in 0..25 {

@@ -35,7 +35,7 @@ fn crash(session: &mut Session, members: &[u64]) {
 
 #[test]
 fn steps_visit_each_stage_of_a_write_and_stop_once_the_cluster_is_idle() {
-    let mut session = new_cluster(5);
+    let mut session = new_cluster(5, Default::default());
     send(&mut session, 0, NodeId(5), Request::put(KEY, "ann"));
     assert_eq!(sentence(&session), "Client A sends ann to infra5.");
     assert_eq!(
@@ -63,7 +63,7 @@ fn steps_visit_each_stage_of_a_write_and_stop_once_the_cluster_is_idle() {
 
 #[test]
 fn steps_count_the_votes_of_a_failover() {
-    let mut session = new_cluster(5);
+    let mut session = new_cluster(5, Default::default());
     crash(&mut session, &[3]);
     assert_eq!(
         steps(&mut session, 20),
@@ -117,7 +117,7 @@ fn steps_count_each_response_up_to_nine_members_and_the_last_two_above() {
 
 #[test]
 fn dropped_acknowledgement_does_not_hide_the_next_ones() {
-    let mut session = new_cluster(7);
+    let mut session = new_cluster(7, Default::default());
     send(&mut session, 0, NodeId(7), Request::put(KEY, "ann"));
     assert_eq!(counts(&steps(&mut session, 4), "acknowledg"), [0, 1, 2]);
     let (flight, _) = session.world().messages_in_flight().last().unwrap();
@@ -146,7 +146,7 @@ fn failing_elections_can_be_stepped_through_at_any_time() {
 
 #[test]
 fn failing_pre_votes_are_counted_once_and_then_said_to_repeat() {
-    let mut session = new_cluster(5);
+    let mut session = new_cluster(5, Default::default());
     crash(&mut session, &[1, 2, 3]);
     let all = steps(&mut session, 20);
     assert_eq!(counts(&all, "pre-votes"), [1, 2]);
@@ -165,7 +165,10 @@ fn cluster_with_a_long_election_timeout_is_not_called_idle() {
 #[test]
 fn steps_back_retrace_the_steps_forward_in_random_runs() {
     for seed in 0..9 {
-        let (mut session, mut random) = (new_cluster(1 + seed as usize), Xorshift::new(seed));
+        let (mut session, mut random) = (
+            new_cluster(1 + seed as usize, Default::default()),
+            Xorshift::new(seed),
+        );
         for _ in 0..10 {
             _ = playground_action(session.world(), &mut random).map(|it| session.act(it));
             session.advance(random.pick(&[0, 0, 7_000, 30_000, 900_000]).unwrap());
@@ -220,7 +223,7 @@ fn steps_find_a_recorded_election_long_after_the_last_action() {
 
 #[test]
 fn steps_in_a_partition_count_the_minoritys_acks_and_report_the_majoritys_ok_once() {
-    let mut session = new_cluster(5);
+    let mut session = new_cluster(5, Default::default());
     session
         .act(Action::Partition {
             groups: vec![vec![NodeId(2), NodeId(3)]],
@@ -235,7 +238,7 @@ fn steps_in_a_partition_count_the_minoritys_acks_and_report_the_majoritys_ok_onc
 
 #[test]
 fn cluster_is_idle_only_once_a_restarted_member_knows_its_leader() {
-    let mut session = new_cluster(5);
+    let mut session = new_cluster(5, Default::default());
     crash(&mut session, &[1]);
     session.act(Action::Restart { member: NodeId(1) }).unwrap();
     assert_eq!(Outlook::new(&session), Outlook::Unknown);

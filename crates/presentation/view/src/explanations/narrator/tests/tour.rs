@@ -124,7 +124,7 @@ fn oracle_accepts_every_prompt_of_the_tour() {
     let (prompts, mut coverage) = (prompts(), Coverage::default());
     for seed in seeds(150, 4) {
         let mut visit = Visit {
-            session: new_cluster(5),
+            session: new_cluster(5, Default::default()),
             clients: ClientSettings::new(5),
             old_leaders: Ids::new(),
             crash_revisions: Vec::new(),

@@ -11,7 +11,7 @@ mod prompts;
 pub use catalogue::EXPERIMENTS;
 pub use prompts::ExperimentPrompt;
 
-use super::new_cluster_with_version;
+use super::new_cluster;
 use crate::text::course::{CourseLesson, LessonLink, lesson_link};
 use goals::Goal::{self, Holds, Observed};
 use goals::Observation::{AllMembersDown, LostWithLeader, SurvivedLeader};
@@ -75,7 +75,7 @@ impl Experiment {
 
     /// Returns the run with which the experiment starts.
     pub fn new_session(&self) -> Session {
-        let mut session = new_cluster_with_version(self.members, EtcdVersion::LATEST);
+        let mut session = new_cluster(self.members, EtcdVersion::LATEST);
         for action in (self.setup)() {
             let result = session.act(action);
             assert!(result.is_ok(), "the experiment's setup is invalid");

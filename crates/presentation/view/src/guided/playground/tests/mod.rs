@@ -24,7 +24,7 @@ struct Fixture {
 impl Fixture {
     fn new(members: usize) -> Fixture {
         Fixture {
-            session: new_cluster(members),
+            session: new_cluster(members, Default::default()),
             clients: ClientSettings::new(members),
             outcomes: WriteTracker::default(),
         }

@@ -181,7 +181,10 @@ fn partition_button_isolates_any_leader_with_one_client_on_each_side() {
             }
         }
     }
-    let action = partition_action(new_cluster(1).world(), &mut ClientSettings::new(1));
+    let action = partition_action(
+        new_cluster(1, Default::default()).world(),
+        &mut ClientSettings::new(1),
+    );
     assert_eq!(action, None);
 }
 
